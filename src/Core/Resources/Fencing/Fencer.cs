@@ -15,7 +15,13 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// The attempt against a target first waits for the delay that decides a race between two halves, and then executes. It
-/// is either confirmed, or backs off and executes again.
+/// is either confirmed, or backs off and executes again. Each execution, by one member with one level of devices, is
+/// called a try.
+/// <para>
+/// An off fact (<c>OffFact</c>) says that an incarnation of a node has ended, and members exchange their facts in
+/// notices (<c>OffNotice</c>). In all messages, <c>Life</c> is an incarnation number. A node is unsteady while it has
+/// recently been fenced so often that resources prefer other nodes.
+/// </para>
 /// <para>
 /// This folder fences nodes, and records which are off. <c>Fencer</c> is the component; <c>FenceAttempts</c> directs
 /// the tries on the coordinator, and <c>FenceExecution</c> runs each on a member. <c>FencingState</c> stores and
@@ -64,15 +70,22 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     private readonly AbsenceTracker _absences;
     private readonly FenceExecution _execution;
     private readonly FenceCommands _commands;
+
+    // In a pair, a node that is fenced without losing power keeps its quorum. So this check holds back requests,
+    // results and manual confirmations until the devices have shown that this node is not fenced itself.
     private readonly OwnFencingCheck _ownFencingCheck;
+
+    // The entries that have yet to be committed to the fence history.
     private readonly FenceBacklog _backlog = new();
     private readonly RebootLimit _rebootLimit;
     private readonly NodeAdmission _admission;
     private ClusterConfiguration _configuration;
 
-    // The configuration with the device settings of a change that is still waiting; null if there is none.
+    // A configuration change can be waiting for a fencing, and also correct the settings of the fence devices. This is
+    // the running configuration with those corrected settings; null if no such change is waiting.
     private ClusterConfiguration? _correctedConfiguration;
 
+    // The nodes that were reachable at the last ContactsChanged.
     private NodeSet _reachable;
     private ulong _incarnation;
 
@@ -318,7 +331,8 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     {
         state.Add("wanted", _attempts.RequestedTargets);
         state.Add("known off", KnownOff);
-        if (_state.View?.Nodes - Admitted is { IsEmpty: false } barred) state.Add("not admitted", barred);
+        var notAdmitted = _state.View?.Nodes - Admitted;
+        if (notAdmitted is { IsEmpty: false } nodes) state.Add("not admitted", nodes);
         foreach (var attempt in _attempts.ActiveAttempts)
             state.Add(
                 $"attempt on {state.NameOf(attempt.Target)}",
@@ -350,7 +364,9 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     /// </summary>
     private void OnFenceCommand(Instant now, FenceNode request, Effects effects)
     {
-        var isHeld = request is { IsOff: true, Life: not null }
+        // A command that names no incarnation changes nothing: it only asks for the target's newest incarnation.
+        var isManualConfirmation = request is { IsOff: true, Life: not null };
+        var isHeld = isManualConfirmation
             && _configuration.FindNode(request.Node) is { } target
             && _ownFencingCheck.TryHold(request, target, DeviceConfiguration, effects);
         if (!isHeld) ExecuteFenceCommand(now, request, effects);
@@ -360,8 +376,10 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     {
         _state.OnQuorumDecided(decided, effects);
         _state.Detachments.OnQuorumDecided(decided.View, effects);
-        // The absence of a detached node proves nothing, also to a member that has yet to learn of the detach.
-        _absences.OnView(decided.View, _state.KnownOff | _state.Detachments.Detached.Nodes, effects);
+        // Do not wait for the watchdog of a detached node: its resources keep running, so its absence does not show
+        // that it was reset. Leave it out here, so that no count reaches a member that has yet to learn of the detach.
+        var offOrDetached = _state.KnownOff | _state.Detachments.Detached.Nodes;
+        _absences.OnView(decided.View, offOrDetached, effects);
         if (_state.IsQuorate) _absences.OnQuorate(_state.HasAllNotices, effects);
         _attempts.Reconcile(now, effects);
     }
@@ -373,10 +391,12 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     /// </summary>
     private void OnContactsChanged(ContactsChanged contacts, Effects effects)
     {
-        var reconnected = (contacts.Reachable - _reachable - _self) & (_state.View?.Nodes ?? NodeSet.Empty);
+        var newlyReachable = contacts.Reachable - _reachable - _self;
+        var reconnected = newlyReachable & (_state.View?.Nodes ?? NodeSet.Empty);
         _reachable = contacts.Reachable;
         _state.Watchdogs.OnContacts(contacts, effects);
         _attempts.ImpairedDelay.OnContacts(contacts);
+        // Skip a peer that has restarted: its new incarnation is not in this view.
         reconnected = reconnected.Where(node => contacts.LifeOf(node) == _state.View?.IncarnationOf(node));
         if (reconnected.IsEmpty) return;
         _state.Watchdogs.SendNotice(reconnected, effects);
@@ -393,21 +413,24 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         foreach (var record in started.Records)
             if (record is FenceHistoryRecord historyRecord)
                 _backlog.Restore(historyRecord);
-        // After 'ocf cluster recover', the lowest founder adds the nodes that were declared lost to the history.
         if (started.GetPendingRecovery() is not { } generation || generation.Founders.Lowest != _self) return;
+
+        // This start follows 'ocf cluster recover', which founds a new generation. One of its founders, the one with
+        // the lowest id, adds a history entry for each node that the operator declared lost.
+        const int millisecondsPerSecond = 1000;
         foreach (var lost in generation.Lost)
             _backlog.Add(
                 new FenceEntry(
                     lost,
-                    _self,
-                    _self,
+                    Coordinator: _self,
+                    Executor: _self,
                     Device: "",
                     Attempt: 0,
                     FenceOutcome.Confirmed,
                     TimeSpan.Zero,
                     "an operator says that it is off",
                     "declared lost by 'ocf cluster recover'",
-                    At: started.Date * 1000,
+                    At: started.Date * millisecondsPerSecond,
                     Id: generation.Number),
                 effects);
     }
@@ -429,6 +452,10 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         _attempts.ReportState(effects);
     }
 
+    /// <summary>
+    /// Switches to the corrected device settings and retries at once, or returns to the configured settings if
+    /// <paramref name="corrected"/> is null.
+    /// </summary>
     private void OnDevicesCorrected(Instant now, ClusterConfiguration? corrected, Effects effects)
     {
         _correctedConfiguration = corrected;
@@ -437,6 +464,9 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         if (corrected is not null) _attempts.SkipBackoff(now, effects);
     }
 
+    /// <summary>
+    /// Counts a fencing for loop detection. If the node is now unsteady, reports that and sets the timer that ends it.
+    /// </summary>
     private void CountFencing(Instant now, NodeId node, Effects effects)
     {
         if (!_configuration.AllNodes.Contains(node)) return;
@@ -459,7 +489,8 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         {
             var (node, incarnation, reason) = notice.Facts[i];
             if (reason != OffReason.Fenced || !_configuration.AllNodes.Contains(node)) continue;
-            var isNew = incarnation >= view.LastLifeOf(node) && !_state.HasEnded(node);
+            var coversNewestIncarnation = incarnation >= view.LastLifeOf(node);
+            var isNew = coversNewestIncarnation && !_state.HasEnded(node);
             if (isNew) CountFencing(now, node, effects);
         }
     }
@@ -469,6 +500,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         notice.Facts.Any(fact =>
             fact is (var node, var incarnation, OffReason.Fenced) && node == _self && incarnation >= _incarnation);
 
+    /// <summary>Executes the coordinator's request to fence a node, or refuses it.</summary>
     private void OnFenceExecute(Instant now, NodeId from, FenceExecute request, Effects effects)
     {
         var view = _state.View;
@@ -494,8 +526,9 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     }
 
     /// <summary>
-    /// Handles a device's reply. If it ends the check that this node is not fenced itself, it releases the request,
-    /// result or command that was held, along with a reason if that must be refused. Any other reply belongs to a try.
+    /// Handles a device's reply. If the reply ends the check that this node is not fenced itself, the check returns
+    /// the item that it held (a coordinator's request, the result of a try, or an operator's command) and an objection.
+    /// With a null objection the item proceeds; otherwise it fails with that text. Any other reply belongs to a try.
     /// </summary>
     private void OnPowerReply(Instant now, PowerReply reply, Effects effects)
     {
@@ -549,12 +582,12 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         effects.Send(
             result.Coordinator,
             new FenceExecuted(request.Id, result.Outcome, request.Life, result.Text, result.LastReplyAt));
+        // The coordinator normally writes the history entry, but cannot be relied on to record its own fencing.
         if (request.Target == result.Coordinator)
             AddToHistory(
                 new FenceEntry(
-                    request.Target, request.Target, _self, request.Device, request.Attempt, result.Outcome,
-                    result.Duration,
-                    result.Text, request.Why, result.LastReplyAt, request.Id),
+                    request.Target, Coordinator: request.Target, Executor: _self, request.Device, request.Attempt,
+                    result.Outcome, result.Duration, result.Text, request.Why, result.LastReplyAt, request.Id),
                 effects);
         _attempts.ReportState(effects);
     }

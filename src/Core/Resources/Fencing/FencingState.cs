@@ -10,6 +10,13 @@ namespace Ocf.Resources;
 /// other nodes are known to have ended (paper 4.4.3). It persists these facts, and exchanges them with the other
 /// members in an <c>OffNotice</c> in each view and after each change.
 /// </summary>
+/// <remarks>
+/// A fact (<c>OffFact</c>) says that a node's incarnation <c>Life</c>, and all earlier ones, have ended. The ledger
+/// holds the facts in memory. In a pair (a <c>two-node</c> cluster) the peer may have run alone without this node's
+/// knowledge, so two helpers can delay a fact. <c>PeerOffVerifier</c> keeps a stored fact "in doubt", and out of the
+/// ledger, until the devices confirm it again. <c>PairTakeover</c> "holds" a new fact, which neither counts nor is
+/// persisted until a view is installed whose epoch exceeds any that the peer may have used.
+/// </remarks>
 internal sealed class FencingState(NodeId self, ClusterConfiguration configuration)
 {
     private readonly FenceLedger _ledger = new(configuration.AllNodes);
@@ -21,7 +28,11 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
 
     // By node: the newest incarnation that this node had seen before it started.
     private IReadOnlyList<ulong> _seenBeforeStart = [];
+
+    // Whether the wait for the other members' notices has timed out in this view.
     private bool _hasNoticeWaitExpired;
+
+    // The id of the machine's current boot, which is stored with each fact.
     private string _boot = "";
 
     // The nodes with which this incarnation has installed a view.
@@ -53,6 +64,7 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
 
     public IReadOnlyList<OffFact> OffFacts => _ledger.Facts;
 
+    /// <summary>The nodes that the ledger shows to be off, except a peer whose fact the takeover still holds.</summary>
     public NodeSet KnownOff => View is null ? NodeSet.Empty : _ledger.KnownOff(View) - _takeover.HeldPeer;
 
     /// <summary>The known-off nodes that were fenced, as opposed to having left cleanly.</summary>
@@ -61,6 +73,7 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     /// <summary>The state of the nodes outside the view, as reported to all other components.</summary>
     public Standings Standings => new(View?.Id ?? ViewId.None, KnownOff, Fenced, Detachments.EndedDaemons);
 
+    /// <summary>The members that are, or may be, fenced from their storage; none before the first view.</summary>
     public FencedMembers FencedMembers =>
         View is null ? default : FencedMembers.FromFacts(View, OffFacts, configuration);
 
@@ -93,7 +106,7 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
         foreach (var (node, _, _) in OffFacts)
             if (!wasPair && !MayPersistFactAbout(node))
                 effects.Delete(new RecordRange(OffRecord.Wire.Tag, node.Index, node.Index));
-        _ledger.Take(next.AllNodes);
+        _ledger.Take(next.AllNodes); // Applies the new set of configured nodes.
         next.AllNodes.MakeRoomIn(ref _lastNoticeViews);
         next.AllNodes.MakeRoomIn(ref _earlyNotices);
         Watchdogs.OnReconfigured(effects);
@@ -110,22 +123,28 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
         _seenBeforeStart = started.History?.LastSeen ?? [];
         if (started.GetPendingRecovery() is not { } generation)
         {
-            foreach (var record in started.Records)
-            {
-                if (record is not OffRecord offRecord) continue;
-                var isDoubted = PeerVerifier.TryStartVerification(offRecord, started, effects);
-                if (!isDoubted) _ledger.Restore(offRecord.Fact);
-            }
+            RestoreStoredFacts(started, effects);
             return;
         }
 
-        // This start follows 'ocf cluster recover'. The lost nodes may have known later incarnations of the others, so
-        // only the operator's declaration counts.
+        // This start follows 'ocf cluster recover'. Discard all stored facts, because the lost nodes may have known
+        // later incarnations than those facts name. Only the nodes that the operator declared lost count as off.
         effects.Delete(new RecordRange(OffRecord.Wire.Tag, First: 0, NodeSet.Capacity));
         foreach (var node in generation.Lost)
         {
             var fact = new OffFact(node, _seenBeforeStart.ElementAtOrDefault(node.Index), OffReason.Fenced);
             if (_ledger.Learn(fact)) PersistFact(fact, effects);
+        }
+    }
+
+    /// <summary>Puts the stored facts into the ledger, except one that must first be verified again.</summary>
+    private void RestoreStoredFacts(Started started, Effects effects)
+    {
+        foreach (var record in started.Records)
+        {
+            if (record is not OffRecord offRecord) continue;
+            var isDoubted = PeerVerifier.TryStartVerification(offRecord, started, effects);
+            if (!isDoubted) _ledger.Restore(offRecord.Fact);
         }
     }
 
@@ -139,9 +158,12 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     {
         Watchdogs.OnPeerDiffers(peer, effects);
         if (peer.IsServing) PeerVerifier.Refute();
-        if (View is not null || !peer.IsKeptOut || !peer.IsServing) return;
+        var isServingOutsideFirstView = View is null && peer.IsKeptOut && peer.IsServing;
+        if (!isServingOutsideFirstView) return;
         if (!PairRules.MayPeerHaveRunAlone(configuration)) return;
         var lastSeenIncarnation = _seenBeforeStart.ElementAtOrDefault(peer.Node.Index);
+        // The fact would make the peer count as off, because it covers every incarnation that this node has seen. But
+        // it is out of date, because the peer now runs a later incarnation.
         var isWronglyOff =
             OffFacts.Any(
                 fact => fact.Node == peer.Node && lastSeenIncarnation <= fact.Life && fact.Life < peer.Incarnation);
@@ -180,6 +202,7 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
         if (!isNew) return;
         _hasNoticeWaitExpired = false;
         _nodesSeenInViews |= View.Nodes;
+        // A doubted fact is harmless once the peer has joined: it covers only the peer's old incarnation.
         if (PeerVerifier.OnView(View) is { } doubtedFact) _ledger.Learn(doubtedFact);
         if (_takeover.OnView(View, effects) is { } releasedFact) PersistFact(releasedFact, effects);
         foreach (var notice in _earlyNotices)
@@ -208,15 +231,16 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
             return false;
         }
 
-        // Ignore a peer that this node has not shared a view with: it missed that view, so its log does not know that
-        // it is behind. Learning that the peer left would let it commit alone
-        // (a-quick-rolling-restart-of-a-pair-forks-no-commit).
+        // In a pair, ignore a peer with which this incarnation has shared no view. The notice then comes from a view
+        // that this node missed, so this node cannot tell that its log is behind. If it learned from the notice that
+        // the peer has left, it would commit alone on that old log (a-quick-rolling-restart-of-a-pair-forks-no-commit).
         if (PairRules.MayPeerHaveRunAlone(configuration) && !_nodesSeenInViews.Contains(from)) return false;
         var unawareBefore = FencedMembers.Unaware;
         MergeNotice(notice, effects);
-        // A notice from an older view may not have reached a fenced member, and all plans wait for its restart. So pass
-        // it on.
-        if (notice.View != View.Id && FencedMembers.Unaware != unawareBefore) SendNotice(effects);
+        // An "unaware" member has been fenced from its storage and does not know it yet. It restarts when it gets a
+        // notice, and all plans wait for that. A notice of an older view may not have reached it, so pass the facts on.
+        var isFromOlderView = notice.View != View.Id;
+        if (isFromOlderView && FencedMembers.Unaware != unawareBefore) SendNotice(effects);
         Detachments.OnNotice(from, effects);
         return true;
     }
@@ -257,7 +281,8 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(View is not null);
         if (!_ledger.Learn(fact)) return;
-        // A renewed fact starts no takeover, because a node that keeps restarting must not use up the epochs.
+        // A fact that only confirms the doubted one again starts no takeover. Each takeover raises the epoch, and a
+        // node that keeps restarting must not use up the epochs.
         var isRenewed = PeerVerifier.DoubtedFact is { } doubtedFact && doubtedFact.Node == fact.Node
             && doubtedFact.Life >= fact.Life;
         var isHeld = !isRenewed && _takeover.TryHold(fact, View, configuration, effects);

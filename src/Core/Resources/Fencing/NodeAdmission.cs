@@ -11,7 +11,15 @@ namespace Ocf.Resources;
 /// (a-node-that-no-pill-can-reach-gets-no-resource). A node also gets no resources while a device may be about to cut
 /// its storage or its power (a-node-gets-no-resource-while-a-request-to-fence-it-is-open).
 /// </summary>
-/// <remarks>The replicated state cannot hold this, because its log may get a leader only through a fencing.</remarks>
+/// <remarks>
+/// A node with a watchdog is admitted in three steps. First its watchdog becomes ready, and it sends an
+/// <see cref="AdmissionReport"/> with <c>IsArmed</c>. Then each peer stores which watchdog the node has armed, and
+/// answers with <see cref="AdmissionStored"/>. Once a quorum has answered, the node raises
+/// <see cref="AdmissionChanged"/> (its "verdict") for its own components, and reports the stage <c>Admitted</c>.
+/// <para>
+/// The replicated state cannot hold these reports: its log may need a fencing before it can get a leader.
+/// </para>
+/// </remarks>
 internal sealed class NodeAdmission(FencingState state, FenceExecution execution)
 {
     internal static readonly FindingKind PendingFencingFinding = new(
@@ -28,11 +36,16 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     // The last report on whether this node can fence itself. While there is none, admission does not depend on that.
     private SelfFencingChanged? _selfFencing;
 
-    // The members that have stored this node's report in this view, and the peers whose reports this node has yet to
-    // acknowledge.
+    // The members that have stored this node's report in this view.
     private NodeSet _acknowledgedBy;
+
+    // The peers whose reports this node has yet to acknowledge.
     private NodeSet _awaitingAcknowledgement;
+
+    // Whether a device has cut this node's storage, or does not answer whether it has.
     private bool _lacksStorage;
+
+    // Whether a quorum has stored that this node's watchdog is armed. It stays true in later views.
     private bool _isStoredByQuorum;
 
     // Whether the timer for AdmissionOverdue was set, and whether it has fired.
@@ -40,9 +53,18 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     private bool _isOverdue;
 
     /// <summary>The nodes of the view, except those that have reported in it that they are not admitted.</summary>
-    public NodeSet Admitted => _peerReports.Append((From: state.Self, Report: _ownReport))
-        .Where(each => each.Report.View == _ownReport.View && each.Report.Stage != NodeStage.Admitted)
-        .Aggregate(state.View?.Nodes ?? NodeSet.Empty, (nodes, each) => nodes - each.From);
+    public NodeSet Admitted
+    {
+        get
+        {
+            var nodes = state.View?.Nodes ?? NodeSet.Empty;
+            foreach (var (from, report) in _peerReports)
+                if (report.View == _ownReport.View && report.Stage != NodeStage.Admitted)
+                    nodes -= from;
+            if (_ownReport.Stage != NodeStage.Admitted) nodes -= state.Self;
+            return nodes;
+        }
+    }
 
     /// <summary>The members whose storage or power some member is cutting.</summary>
     private NodeSet MembersBeingCut
@@ -65,7 +87,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     /// <param name="pending">The nodes that this one wants fenced.</param>
     public IEnumerable<Finding> GetFindings(NodeSet pending)
     {
-        var pendingStorageFencings = (pending & (state.View?.Nodes ?? NodeSet.Empty)).Where(
+        var pendingMembers = pending & (state.View?.Nodes ?? NodeSet.Empty);
+        var pendingStorageFencings = pendingMembers.Where(
             node => state.Configuration.Fencing.Any(device => device.LeavesPower && device.Targets.Contains(node)));
         return (MembersBeingCut | pendingStorageFencings)
             .Select(node => PendingFencingFinding.About(state.Configuration.NameOf(node)));
@@ -99,8 +122,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     /// <summary>Re-evaluates this node's admission and reports changes. Called after each step.</summary>
     public void Update(Effects effects)
     {
-        // Report even before the first view: the first resource report must show the admission state, or the
-        // coordinator stops a resource to move it here.
+        // Raise the verdict even before the first view. This node's first resource report must already show that it is
+        // not admitted, or the coordinator would stop a resource elsewhere in order to move it here.
         if (state.View is not { } view)
         {
             ReportVerdict(effects);
@@ -109,6 +132,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         var areReportsSupported = view.Level >= FeatureLevel.Admission;
         if (view.Id != _ownReport.View)
         {
+            // In a new view, peers assume that this node is admitted until it reports otherwise.
             _ownReport = new(view.Id, NodeStage.Admitted, IsArmed: false, Cutting: default);
             _acknowledgedBy = NodeSet.Of(state.Self);
         }
@@ -116,23 +140,33 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         AcknowledgeReports(view, effects);
         if (!_isStoredByQuorum && _selfFencing is { IsReady: true } && state.IsQuorate)
             _isStoredByQuorum = !areReportsSupported || IsStoredByQuorum(view);
-        if (_selfFencing is not null && state.IsQuorate && !_hasTimer)
-        {
-            _hasTimer = true;
-            effects.After(state.Configuration.Timing.Patience, new AdmissionOverdue());
-        }
-
+        StartTimeoutOnce(effects);
         ReportVerdict(effects);
+        if (areReportsSupported) SendReportIfChanged(view, effects);
+    }
+
+    /// <summary>Starts the admission timeout when a node with a watchdog first has quorum.</summary>
+    private void StartTimeoutOnce(Effects effects)
+    {
+        if (_selfFencing is null || !state.IsQuorate || _hasTimer) return;
+        _hasTimer = true;
+        effects.After(state.Configuration.Timing.Patience, new AdmissionOverdue());
+    }
+
+    private void SendReportIfChanged(View view, Effects effects)
+    {
         var stage = _lastVerdict.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
         var isArmed = _selfFencing is { IsReady: true } && !_isStoredByQuorum;
         var cutting = execution.TargetsBeingCut & view.Nodes;
         var isUnchanged = stage == _ownReport.Stage && isArmed == _ownReport.IsArmed && cutting == _ownReport.Cutting;
-        if (!areReportsSupported || isUnchanged) return;
+        if (isUnchanged) return;
         _ownReport = new AdmissionReport(view.Id, stage, isArmed, cutting);
         effects.Send(view.Nodes - state.Self, _ownReport);
     }
 
-    /// <summary>Sends this node's report again to those nodes, and its answers to theirs.</summary>
+    /// <summary>
+    /// Sends this node's report again to the given nodes, and makes the next update acknowledge their reports again.
+    /// </summary>
     public void ResendReport(NodeSet nodes, Effects effects)
     {
         if (state.View is not { Level: >= FeatureLevel.Admission } view || _ownReport.View != view.Id) return;
@@ -143,8 +177,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     }
 
     /// <summary>
-    /// Acknowledges the peers' reports. The host holds each acknowledgement until the preceding
-    /// <see cref="WatchdogNotice"/> is persisted.
+    /// Acknowledges the peers' reports. Each peer has described its watchdog in an earlier
+    /// <see cref="WatchdogNotice"/>, and the host delays the acknowledgement until that notice is on this node's disk.
     /// </summary>
     private void AcknowledgeReports(View view, Effects effects)
     {
@@ -163,6 +197,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         var cluster = state.Configuration;
         if (_acknowledgedBy.Contains(members)) return true;
         var storingMembers = _acknowledgedBy & members;
+        // A view without quorum rules of its own uses the plain majority.
         return ViewQuorum.ForView(view, cluster)?.IsWriteQuorum(storingMembers)
             ?? new MajorityRule(cluster.Nodes).IsQuorate(storingMembers);
     }
@@ -180,6 +215,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     {
         if (MembersBeingCut.Contains(state.Self)) return new(IsAdmitted: false, "a request to fence it is still open");
         if (_selfFencing is null || (_isStoredByQuorum && _selfFencing.IsReady)) return AdmissionChanged.Admitted;
+        // An empty obstacle means that admission is imminent, and makes planning wait. After the timeout, name an
+        // obstacle so that planning goes on without this node.
         var obstacle = _selfFencing.Obstacle == "" && _isOverdue ? "it cannot be fenced yet" : _selfFencing.Obstacle;
         return new(IsAdmitted: false, obstacle);
     }

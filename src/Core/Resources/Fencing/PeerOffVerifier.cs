@@ -8,11 +8,13 @@ namespace Ocf.Resources;
 /// <summary>
 /// In a pair, re-verifies a stored record that the peer is off (paper 4.4.3). While this node was down the peer may
 /// have taken over, and no third node would know. So the record is not trusted after a reboot
-/// (a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing), until all devices of one level report the peer off again.
+/// (a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing), until all devices of one fencing level report the peer
+/// off again. Until then the record is "in doubt". It is "refuted" if the peer is known to have been on, or may have
+/// started alone; the devices are then not asked any more.
 /// </summary>
 /// <remarks>
-/// An agent that rejects its arguments may exit with 2, which also means "off". So a bare exit code counts only if the
-/// device then reports this node as on, which shows that the agent works.
+/// An agent that rejects its arguments may exit with 2, which also means "off". So a bare exit code (one with no other
+/// evidence) counts only if the device then reports this node as on, which shows that the agent works.
 /// </remarks>
 internal sealed class PeerOffVerifier(FencingState state)
 {
@@ -42,10 +44,13 @@ internal sealed class PeerOffVerifier(FencingState state)
     {
         var (node, incarnation, _) = stored.Fact;
         if (!PairRules.IsPairMember(Cluster, node) || node == state.Self) return false;
-        var isOutdated = incarnation < started.History?.LastSeen.ElementAtOrDefault(node.Index);
+        // A record about an older incarnation than the last one seen cannot make the peer count as off anyway.
+        var lastSeenIncarnation = started.History?.LastSeen.ElementAtOrDefault(node.Index);
+        var isOutdated = lastSeenIncarnation is not null && incarnation < lastSeenIncarnation;
         if (isOutdated) return false;
 
-        // Without wait-for-all the peer may even have taken over during a restart, so it is fenced again.
+        // Without wait-for-all the peer can start alone, so it may have taken over even while only the daemon
+        // restarted here. The record then proves nothing, and the peer must be fenced again.
         _isRefuted = PairRules.MayStartAlone(Cluster.Quorum, started.Level) && Cluster.Properties.FencingEnabled;
         if (!_isRefuted && WasStoredInThisBoot(stored, started, effects)) return false;
         DoubtedFact = stored.Fact;
@@ -93,9 +98,11 @@ internal sealed class PeerOffVerifier(FencingState state)
                 _devicesReportingOn.Add(device.Id);
                 break;
             case { Outcome: PowerOutcome.Off, IsBareExitCode: true } when isAboutPeer:
+                // Test the agent by asking it about this node, which is certainly on.
                 if (device.Targets.Contains(state.Self)) QueryDevice(device, state.Self, effects);
                 break;
-            // The peer is off, or this node is on, which validates the bare exit code for the peer.
+            // Either the device reports the peer off, or the test above finds this node on, which validates the bare
+            // exit code for the peer. A stateless device cannot show a node's state, so its answers do not count.
             case { Outcome: PowerOutcome.Off, IsStateless: false } when isAboutPeer:
             case { Outcome: PowerOutcome.On, IsStateless: false }:
                 _devicesReportingOff.Add(device.Id);
@@ -118,9 +125,10 @@ internal sealed class PeerOffVerifier(FencingState state)
     }
 
     /// <summary>
-    /// Whether the record was stored during this boot. A record from an earlier protocol level names no boot, and is
-    /// trusted only if boot notes show that just the daemon restarted. The first incarnation of a boot has no such
-    /// notes, and deletes the record.
+    /// Whether the record was stored during this boot of the machine. A record from an earlier protocol level has an
+    /// empty boot id. It is trusted only if an earlier incarnation has left boot notes, which shows that just the
+    /// daemon restarted. Without notes this is the first incarnation of the boot, and the method deletes such a record,
+    /// so that the next incarnation does not trust it.
     /// </summary>
     private static bool WasStoredInThisBoot(OffRecord stored, Started started, Effects effects)
     {
@@ -132,10 +140,12 @@ internal sealed class PeerOffVerifier(FencingState state)
     /// <summary>Returns the levels whose devices can all show the peer's state, and have not reported it on.</summary>
     private IEnumerable<FencingLevel> GetVerifyingLevels(NodeId peer) =>
         from level in Cluster.MemberNodes.Contains(peer) ? Cluster.LevelsOf(peer) : []
-        where AgentScopes.ExplainInsufficientLevel(Cluster, level) is null && level.Switches.All(device =>
-            device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
-                && !_devicesReportingOn.Contains(device.Id))
+        let isSufficient = AgentScopes.ExplainInsufficientLevel(Cluster, level) is null
+        where isSufficient && level.Switches.All(CanVerify)
         select level;
+
+    private bool CanVerify(FencingDevice device) =>
+        device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false } && !_devicesReportingOn.Contains(device.Id);
 }
 
 /// <summary>The timer for asking the devices whether the peer is still off.</summary>

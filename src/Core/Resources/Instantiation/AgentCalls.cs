@@ -7,6 +7,12 @@ namespace Ocf.Resources;
 /// Calls the resource agents on this node, one call at a time for each resource, and turns their replies into state
 /// changes (paper 4.4.4).
 /// </summary>
+/// <remarks>
+/// A resource whose <c>CallId</c> is zero has no call in progress. A transitional state (<c>IsChanging</c>), such as
+/// Stopping, is entered as soon as the action is decided; the action's own call may have to wait for a monitor,
+/// notification or reload to end. "Autonomous" notifications are the clone notifications that this node gives its own
+/// agent when it stops or demotes an instance without a coordinator.
+/// </remarks>
 internal sealed class AgentCalls(LocalResources resources)
 {
     private readonly Queue<LocalResource> _probeQueue = new();
@@ -49,7 +55,8 @@ internal sealed class AgentCalls(LocalResources resources)
     public void OnProbesDue(ProbesDue due, Effects effects)
     {
         _isProbeTimerSet = false;
-        if (due.Ended == _finishedProbeCount)
+        var finishedWhenTimerWasSet = due.Ended;
+        if (finishedWhenTimerWasSet == _finishedProbeCount)
             for (var i = 0; i < Executor.ProbesAtOnce; i++)
                 ProbeNext(effects);
         SetProbeTimer(effects);
@@ -67,8 +74,8 @@ internal sealed class AgentCalls(LocalResources resources)
     public void ProbeAgain(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.CallId == 0);
-        // Without resource discovery, a resource that was here or migrating here is probed only until it is known to be
-        // stopped.
+        // Where probing is disabled (resource-discovery), only a resource that ran here, or was migrating here, is
+        // probed, and only until it is known to be stopped.
         if (resource is { IsProbingDisabled: true, State: ResourceState.Stopped })
         {
             resources.ReportStatus(resource, effects);
@@ -124,10 +131,10 @@ internal sealed class AgentCalls(LocalResources resources)
 
         void BeginWithNotices(ResourceState transitionalState, AgentAction action)
         {
-            resource.AutonomousNotifications = resource.Definition.CloneOptions is { Notifies: true }
-                ? resource.AutonomousNotifications
-                    ?? new AutonomousNotificationBuilder(NodeSet.Of(resources.Self), resources.Configuration.AllNodes)
-                : null;
+            if (resource.Definition.CloneOptions is { Notifies: true })
+                resource.AutonomousNotifications ??=
+                    new AutonomousNotificationBuilder(NodeSet.Of(resources.Self), resources.Configuration.AllNodes);
+            else resource.AutonomousNotifications = null;
             resource.AutonomousNotifications?.BeginAction(action, isUrgent);
             BeginTransition(resource, transitionalState, effects);
         }
@@ -164,12 +171,8 @@ internal sealed class AgentCalls(LocalResources resources)
                     CallNotify(resource, notices, isBefore: false, effects);
                 break;
             case AgentAction.Monitor or AgentAction.Notify or AgentAction.Reload when resource.State.IsChanging():
-                // Re-evaluate a promotion that waited for this call, as if it were requested now. If the agent declined
-                // a reload, the restart that follows would end the promotion at once.
-                var isPromotionObsolete = resource.State == ResourceState.Promoting
-                    && (!resources.MayPromote(resource) || resource.ActionView != resources.View?.Id
-                        || !resources.Tickets.AllowAction(resource, AgentAction.Promote)
-                        || resource is { CallAction: AgentAction.Reload, MustRestart: true });
+                // A stop, promotion, demotion or migration has been waiting for this call to end.
+                var isPromotionObsolete = resource.State == ResourceState.Promoting && !MayStillPromote(resource);
                 if (isPromotionObsolete) resources.EnterState(resource, ResourceState.Started, effects);
                 else CallTransitionAction(resource, effects);
                 break;
@@ -189,6 +192,16 @@ internal sealed class AgentCalls(LocalResources resources)
     }
 
     /// <summary>
+    /// Re-evaluates a promotion that has waited for another call, as if it were requested now. It is also dropped if
+    /// that call was a reload that the agent declined, because the restart that follows would undo it at once.
+    /// </summary>
+    private bool MayStillPromote(LocalResource resource) =>
+        resources.MayPromote(resource)
+        && resource.ActionView == resources.View?.Id
+        && resources.Tickets.AllowAction(resource, AgentAction.Promote)
+        && resource is not { CallAction: AgentAction.Reload, MustRestart: true };
+
+    /// <summary>
     /// Reverts a start or promotion that a slow disk held back for so long that its view may have ended. The agent was
     /// not called.
     /// </summary>
@@ -204,6 +217,10 @@ internal sealed class AgentCalls(LocalResources resources)
         resources.EnterState(resource, previousState, effects);
     }
 
+    /// <summary>
+    /// Repeats a probe after a pause, unless the resource's state has changed since the timer was set. A failed
+    /// resource is probed only if it is unmanaged, because a managed one is stopped instead.
+    /// </summary>
     public void OnProbeAgainDue(ProbeAgainDue due, Effects effects)
     {
         if (resources.FindByNumber(due.Resource) is not { CallId: 0 } resource || due.Generation != resource.Generation)
@@ -271,7 +288,8 @@ internal sealed class AgentCalls(LocalResources resources)
     {
         var isPromotion = resource.State == ResourceState.Promoting;
         Invariant.That(isPromotion || resource.State == ResourceState.Demoting);
-        // The failure has been counted, and the stop that follows decides whether the instance is gone.
+        // This was the demotion of a primary that had already failed. That failure has been counted. Whatever the
+        // result, the instance returns to Failed, and the stop that follows decides whether it is gone.
         if (resource.IsFailedPrimary)
         {
             var isDown = AgentVerdict.Exited(reply, AgentVerdict.Success) || AgentVerdict.IsAbsent(reply);
@@ -288,8 +306,8 @@ internal sealed class AgentCalls(LocalResources resources)
             return;
         }
 
-        // A database that cannot yet prove that it may be promoted is a healthy standby, and may be the only one that
-        // ever can.
+        // A database declines a promotion while it cannot prove that the promotion is safe. That is no failure: it is
+        // a healthy standby, and a ban might exclude the only instance that can ever be promoted.
         if (isPromotion && resource.AppliedDefinition.IsDatabase
             && AgentVerdict.Exited(reply, DatabaseSettings.DeclinedExitCode))
         {
@@ -312,6 +330,7 @@ internal sealed class AgentCalls(LocalResources resources)
         }
 
         resource.RecordFailure(reply, AgentVerdict.BanFor(reply), effects);
+        // Keep a fault that has survived the last watchdog reset from causing another.
         if (resources.WasJustReset) resource.BlockIfBrokenSinceBoot();
         resources.EnterState(resource, ResourceState.StopFailed, effects);
         effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
@@ -333,10 +352,7 @@ internal sealed class AgentCalls(LocalResources resources)
         {
             resources.EnterState(resource, resource.GetObservedState(reply), effects);
         }
-        // If the resource was running a moment ago, an agent that rejects the definition is no proof that it has
-        // stopped (a-refresh-does-not-take-a-running-resource-for-stopped).
-        else if (AgentVerdict.IsAbsent(reply)
-            && !(resource.WasRunning && AgentVerdict.Exited(reply, AgentVerdict.InvalidHere)))
+        else if (ProvesAbsence(resource, reply))
         {
             if (ban != ResourceBan.None) resource.RecordError(AgentAction.Monitor, reply, ban);
             resources.EnterState(resource, resources.GetStateWhenAbsent(resource), effects);
@@ -352,6 +368,13 @@ internal sealed class AgentCalls(LocalResources resources)
         _finishedProbeCount++;
         ProbeNext(effects);
     }
+
+    /// <summary>
+    /// Whether a probe shows that the resource is not running. If the resource was running a moment ago, an agent that
+    /// rejects its parameters is no proof of that (a-refresh-does-not-take-a-running-resource-for-stopped).
+    /// </summary>
+    private static bool ProvesAbsence(LocalResource resource, AgentReply reply) =>
+        AgentVerdict.IsAbsent(reply) && !(resource.WasRunning && AgentVerdict.Exited(reply, AgentVerdict.InvalidHere));
 
     /// <summary>
     /// Handles the monitor of a stopped resource. If the resource may be active although it must not be, it is probed
@@ -399,8 +422,10 @@ internal sealed class AgentCalls(LocalResources resources)
     }
 
     /// <summary>
-    /// Calls the resource's agent. A call that may activate the resource expires if a slow disk holds it back for a
-    /// token.
+    /// Calls the resource's agent. The host delays each call until earlier writes are on disk. A call that may activate
+    /// the resource expires if that takes longer than the token timeout (see <see cref="OnCallHeldTooLong"/>).
+    /// <paramref name="update"/> is what the agent is told about the other instances of its clone, and
+    /// <paramref name="depth"/> is the check level of a monitor.
     /// </summary>
     public void CallAgent(
         LocalResource resource, AgentAction action, TimeSpan interval, TimeSpan timeout, Effects effects,
@@ -413,6 +438,7 @@ internal sealed class AgentCalls(LocalResources resources)
         var call = resource.BeginCall(_lastCallId, action, interval, timeout);
         if (depth != 0 || update is not null) call = call with { Depth = depth, News = update };
         if (action == AgentAction.Reload) PendingReloadCount++;
-        effects.Ask(call, action.MayActivate() ? resources.Configuration.Timing.Token : TimeSpan.Zero);
+        var expiresAfter = action.MayActivate() ? resources.Configuration.Timing.Token : TimeSpan.Zero; // Zero: never.
+        effects.Ask(call, expiresAfter);
     }
 }

@@ -119,9 +119,10 @@ public static class AgentVerdict
     };
 
     /// <summary>
-    /// Returns the recovery that is still required after the action has succeeded. A stop clears a pending demotion,
-    /// which would otherwise hit the next promotion (a-standby-that-once-failed-is-promoted-only-once). A stop also
-    /// clears a pending fencing, because it was chosen instead only if the others could not do without the node.
+    /// Returns the recovery that is still required after the action has succeeded; <c>Ignore</c> means none. A stop
+    /// clears a pending demotion, which would otherwise hit the next promotion
+    /// (a-standby-that-once-failed-is-promoted-only-once). A stop also clears a pending fencing: the coordinator stops
+    /// the resource instead of fencing the node only if the other nodes cannot do without that node.
     /// </summary>
     internal static OnFail GetRemainingRecovery(AgentAction action, OnFail recovery) => (action, recovery) switch
     {

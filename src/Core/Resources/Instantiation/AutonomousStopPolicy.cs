@@ -11,10 +11,20 @@ namespace Ocf.Resources;
 /// (paper 4.4.1). For a group with a <c>quorum-scope</c>, the quorum of its zone replaces the policy.
 /// <see cref="AutonomousStopRunner"/> performs the stops.
 /// </summary>
+/// <remarks>
+/// A group is "scoped" if it has a <c>quorum-scope</c>. An orphan is a resource that was deleted from the configuration
+/// and may still run. Leftovers are failed, unmanaged resources that keep a fenced node from getting its storage back.
+/// </remarks>
 internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls calls)
 {
+    // Three reasons to expect quorum soon, and so to stop nothing yet. First: the daemon has just started, and has
+    // neither had quorum nor waited for RejoinTimeout.
     private bool _mayRejoin = true;
+
+    // Second: this node is about to restart with another configuration. OnNotStartedAgain ends this wait.
     private bool _isRestartAnnounced;
+
+    // Third: a witness is still deciding whether this view has quorum.
     private bool _awaitsWitness;
 
     // Whether EverythingStopped, StorageUnused and StoodDownIdle have been raised.
@@ -44,10 +54,11 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     /// <summary>The node has just started, and may be about to join a view with quorum.</summary>
     public bool MayRejoin => _mayRejoin;
 
-    /// <summary>False if no resource that may be active needs a stop or demotion.</summary>
-    public bool MayRequireStops =>
-        (StopsAutonomously || IsStorageFenced || (StopsOrphans && resources.Orphans.Count > 0))
-        && !resources.AreAllStopped(static _ => true);
+    /// <summary>A quick test before the stops are planned. If it is false, no stop or demotion is needed.</summary>
+    public bool MayRequireStops => HasReasonToStop && !resources.AreAllStopped(static _ => true);
+
+    private bool HasReasonToStop =>
+        StopsAutonomously || IsStorageFenced || (StopsOrphans && resources.Orphans.Count > 0);
 
     /// <summary>
     /// Whether this node stops its resources on its own authority, because no coordinator can decide for it. A daemon
@@ -82,6 +93,9 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
         if (StopsAutonomously) RetryFailedStops();
     }
 
+    /// <summary>
+    /// Ends the wait to rejoin after startup. A node that was told to leave during that wait now stops its resources.
+    /// </summary>
     public void OnAloneTooLong()
     {
         if (!_mayRejoin) return;
@@ -98,6 +112,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
         Invariant.That(!StopsAutonomously);
     }
 
+    /// <summary>Handles the timeout of an announced restart that has not happened.</summary>
     public void OnNotStartedAgain() => _isRestartAnnounced = false;
 
     /// <summary>Returns the stop or demotion that the resource needs, or null if it may stay as it is.</summary>
@@ -165,7 +180,8 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     {
         Invariant.That(leaving.StopNow || !StopsEverything);
         resources.IsLeaving = true;
-        // The others may have agreed on a view that this node has yet to install, and would fence it if it left now.
+        // While this node may still rejoin, the others may have agreed on a view with it that it has yet to install.
+        // They would fence it if it left now, so OnAloneTooLong begins the stops in that case.
         if (leaving.StopNow && !_mayRejoin) StopEverything();
     }
 
@@ -180,9 +196,13 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
 
     private void RetryFailedStops() => Array.ForEach(resources.All, static each => each.AllowStopRetry());
 
-    private bool MustStop(ResourceGroup group) =>
-        (group.IsScoped ? StopsAutonomously && !HasZoneQuorum(group) : StopsUnscopedGroups)
-        || (IsStorageFenced && group.Members.Any(member => member.RequiresUnfencing));
+    private bool MustStop(ResourceGroup group)
+    {
+        var mustStopForQuorumOrLeave =
+            group.IsScoped ? StopsAutonomously && !HasZoneQuorum(group) : StopsUnscopedGroups;
+        if (mustStopForQuorumOrLeave) return true;
+        return IsStorageFenced && group.Members.Any(member => member.RequiresUnfencing);
+    }
 
     /// <summary>Whether the quorum of this node's zone allows the group to keep running.</summary>
     private bool HasZoneQuorum(ResourceGroup group) => !StopsEverything && !HasStoodDown && resources.View is { } view

@@ -8,6 +8,11 @@ namespace Ocf.Resources;
 /// <see cref="AutonomousStopPolicy"/> demands, and those for an expired ticket (paper 4.2.4). Another site is about to
 /// start a ticket's resources, so their stops wait for no coordinator, quorum or disk.
 /// </summary>
+/// <remarks>
+/// Each <c>Advance</c> builds a new <c>StopPlan</c>. Its steps are the stops and demotions, and its edges say which
+/// step must finish before another begins. The steps for an expired ticket are "urgent". An orphan is a resource that
+/// was deleted from the configuration and may still run.
+/// </remarks>
 internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls calls, AutonomousStopPolicy policy)
 {
     /// <summary>The maximum number of concurrent stops. Stops for a ticket are exempt.</summary>
@@ -23,6 +28,7 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         !action.MayActivate()
             || (!_urgent.Contains(resource.Number) && resources.Tickets.AllowAction(resource, action));
 
+    /// <summary>Retries a failed stop after its pause, unless the resource's state has changed meanwhile.</summary>
     public void OnStopAgainDue(StopAgainDue due, Effects effects)
     {
         if (resources.FindByNumber(due.Resource) is not { } resource || due.Generation != resource.Generation) return;
@@ -44,21 +50,16 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         policy.ReportProgress(effects);
     }
 
+    /// <summary>
+    /// Plans the stops, and begins those that wait for no other. <paramref name="expired"/> lists the resources whose
+    /// ticket has expired; <c>IsPromotedOnly</c> means that a demotion is enough.
+    /// </summary>
     private void Advance((LocalResource Resource, bool IsPromotedOnly)[] expired, Effects effects)
     {
         // The plan identifies resources by their index in this array: the configured ones first, and then the orphans.
+        // In resources.All the orphans come first.
         LocalResource[] all = [.. resources.All.Skip(resources.Orphans.Count), .. resources.Orphans];
-        var order = StopOrder.ForConfiguration(resources.Configuration);
-        var orphanEdges = GetOrphanEdges().ToLookup(each => each.Then.Index);
-        var plan =
-            new StopPlan(all.Length, i => GetStopSubject(all[i]), step =>
-                order.GetIncomingEdges(step).Concat(orphanEdges[step.Index]));
-        foreach (var (resource, isPromotedOnly) in expired)
-            plan.Add(new(Array.IndexOf(all, resource), isPromotedOnly), isUrgent: true);
-        for (var i = 0; i < all.Length; i++)
-            if (all[i].State != ResourceState.Stopped && policy.GetRequiredAction(all[i]) is { } action)
-                plan.Add(new(i, action == AgentAction.Demote));
-
+        var plan = BuildPlan(all, expired);
         var ready = plan.GetReadySteps();
         foreach (var (index, _) in ready)
         {
@@ -67,18 +68,41 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
             if (isWithinLimit && mayTry) calls.DemoteOrStop(all[index], effects, plan.IsUrgent(index));
         }
 
-        // For an expired ticket, remember the urgent resources and expedite the agent calls that they wait for.
-        for (var i = 0; i < all.Length && expired.Length > 0; i++)
+        if (expired.Length > 0) ExpediteUrgentSteps(all, plan, effects);
+
+        // The demotion of a failed database primary is skipped, and so is already over. No agent reply will trigger the
+        // next round, so plan again now.
+        var wasDemotionSkipped =
+            ready.Exists(step => step.IsDemotion && !GetStopSubject(all[step.Resource]).MayBePromoted);
+        if (wasDemotionSkipped) Advance(expired, effects);
+    }
+
+    private StopPlan BuildPlan(LocalResource[] all, (LocalResource Resource, bool IsPromotedOnly)[] expired)
+    {
+        var order = StopOrder.ForConfiguration(resources.Configuration);
+        var orphanEdgesByLaterStep = GetOrphanEdges().ToLookup(edge => edge.Then.Index);
+        var plan = new StopPlan(
+            all.Length,
+            index => GetStopSubject(all[index]),
+            step => order.GetIncomingEdges(step).Concat(orphanEdgesByLaterStep[step.Index]));
+        foreach (var (resource, isPromotedOnly) in expired)
+            plan.Add(new StopStep(Array.IndexOf(all, resource), IsDemotion: isPromotedOnly), isUrgent: true);
+        for (var i = 0; i < all.Length; i++)
+            if (all[i].State != ResourceState.Stopped && policy.GetRequiredAction(all[i]) is { } action)
+                plan.Add(new StopStep(i, IsDemotion: action == AgentAction.Demote));
+        return plan;
+    }
+
+    /// <summary>Remembers the urgent resources, and expedites the agent calls that they wait for.</summary>
+    private void ExpediteUrgentSteps(LocalResource[] all, StopPlan plan, Effects effects)
+    {
+        for (var i = 0; i < all.Length; i++)
         {
             if (plan.IsUrgent(i)) _urgent.Add(all[i].Number);
             // Only a few probes run at a time, so the probe of any resource may hold up an urgent stop.
             if (all[i].CallId != 0 && (plan.IsUrgent(i) || all[i].State == ResourceState.Unknown))
                 effects.Ask(new ExpediteCall(all[i].CallId));
         }
-
-        // A skipped demotion produces no agent reply, so continue here.
-        if (ready.Exists(step => step.IsDemotion && !GetStopSubject(all[step.Resource]).MayBePromoted))
-            Advance(expired, effects);
     }
 
     /// <summary>
@@ -91,16 +115,25 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         foreach (var (position, orphan) in resources.Orphans.Index())
         {
             var orphanIndex = resources.Count + position;
+            var stopOrphan = new StopStep(orphanIndex);
+            var demoteOrphan = new StopStep(orphanIndex, IsDemotion: true);
+            // Dependents stop before the orphan is demoted. A dependent that is still configured is not stopped for the
+            // orphan's sake: its edge is optional, and so applies only if it must stop anyway.
             foreach (var dependent in FindIndexes(orphan.OrphanDependencies?.Dependents))
-                yield return new(
-                    new(dependent), new(orphanIndex, IsDemotion: true), IsMandatory: dependent >= resources.Count);
+            {
+                var isDependentAnOrphan = dependent >= resources.Count;
+                yield return new StopEdge(new StopStep(dependent), demoteOrphan, IsMandatory: isDependentAnOrphan);
+            }
+
+            // The orphan stops before its prerequisites are demoted or stopped.
             foreach (var prerequisite in FindIndexes(orphan.OrphanDependencies?.Prerequisites))
             {
-                yield return new(new(orphanIndex), new(prerequisite, IsDemotion: true), IsMandatory: true);
-                yield return new(new(orphanIndex), new(prerequisite), IsMandatory: true);
+                yield return new StopEdge(stopOrphan, new StopStep(prerequisite, IsDemotion: true), IsMandatory: true);
+                yield return new StopEdge(stopOrphan, new StopStep(prerequisite), IsMandatory: true);
             }
         }
 
+        // Maps ids to the plan's indexes, and skips unknown ids. The orphans are sorted by id.
         IEnumerable<int> FindIndexes(IEnumerable<string>? resourceIds) =>
             from id in resourceIds ?? []
             let orphan = Array.BinarySearch(orphanIds, id, StringComparer.Ordinal)
@@ -109,13 +142,14 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
             select index;
     }
 
+    /// <summary>Returns what the plan needs to know about a resource.</summary>
     private StopSubject GetStopSubject(LocalResource resource)
     {
         var state = resource.IsGone ? ResourceState.Stopped : resource.State;
         var mayBePromoted = resource.State.MayBePromoted() || resource.IsFailedPrimary
             || resource is { State: ResourceState.Unknown, InstanceDefinition.IsPromotable: true };
-        var isStuck = resource is { State: ResourceState.StopFailed }
-            or { State: ResourceState.Unknown, CallId: 0, LastFailedAction: not null };
+        var hasProbeFailed = resource is { State: ResourceState.Unknown, CallId: 0, LastFailedAction: not null };
+        var isStuck = resource.State == ResourceState.StopFailed || hasProbeFailed;
         return new StopSubject(state, mayBePromoted, resources.IsManaged(resource), isStuck);
     }
 }

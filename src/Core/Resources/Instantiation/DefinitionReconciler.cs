@@ -8,6 +8,14 @@ namespace Ocf.Resources;
 /// 4.7). A stopped resource gets the new definition and is probed. A running one is reloaded (RA API 1.1,
 /// "reload-agent"). Restarts and the stops of orphans are requested by the coordinator.
 /// </summary>
+/// <remarks>
+/// Terms: a resource is <i>outdated</i> while its instance runs with an older definition than the configured one. An
+/// <i>orphan</i> was deleted from the configuration and may still run. If it was renamed or replaced, the new resource
+/// is its <i>successor</i>, and it is that resource's <i>predecessor</i>. An <i>alias</i> is a resource whose probe may
+/// find another resource's instance. An orphan or outdated resource is <i>gone</i> once nothing of it runs. A
+/// <c>CallId</c> of zero means that the agent is free, and <c>CareChanged</c> says what is unmanaged or under
+/// maintenance.
+/// </remarks>
 internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls calls)
 {
     public void OnReconfigured(Effects effects)
@@ -15,6 +23,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         calls.OnResourcesReindexed();
         foreach (var resource in resources.All)
         {
+            // This sends no report. It only lets the resource store failures that the change has cleared or moved.
             resource.OnStatusReported(effects);
             if (MayRunWithOldDefinition(resource)) resources.EnterState(resource, ResourceState.Unknown, effects);
             ApplyPendingChanges(resource, effects);
@@ -29,6 +38,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     {
         var needsProbe = ApplyPendingChanges(resource, effects);
         if (needsProbe) calls.Probe(resource, effects);
+        // A successor is not probed while its predecessor's agent is busy, so its probe may be due now.
         if (resource.Successor is { State: ResourceState.Unknown, CallId: 0, IsGone: false } successor)
             calls.Probe(successor, effects);
         ReloadIfNeeded(resource, effects);
@@ -55,10 +65,14 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         if (resource.CallId == 0 || resource.State == ResourceState.Stopped) resources.ReportStatus(resource, effects);
     }
 
+    /// <summary>
+    /// Carries out the coordinator's next step towards stopping an orphan: a probe, a demotion or the stop. Ignores a
+    /// request that no longer fits the orphan's state.
+    /// </summary>
     public void OnStopOrphan(StopOrphan request, Effects effects)
     {
-        if (resources.FindOrphan(request.Resource) is not { IsLeftRunning: false } orphan
-            || request.Action != StopOrphan.GetNextAction(orphan.State) || resources.IsAliasChanging(orphan)) return;
+        if (resources.FindOrphan(request.Resource) is not { IsLeftRunning: false } orphan) return;
+        if (request.Action != StopOrphan.GetNextAction(orphan.State) || resources.IsAliasChanging(orphan)) return;
         if (request.Action == AgentAction.Monitor) calls.ProbeAgain(orphan, effects);
         else calls.DemoteOrStop(orphan, effects);
     }
@@ -73,13 +87,15 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         var isAnyProbeNeeded = false;
         foreach (var resource in resources.All)
         {
-            // The nodes on which the cluster gets the resource back from the operators.
+            // The nodes on which operators were free to handle the resource by hand, and no longer are.
             var unmanagedOn = GetUnmanagedNodes(resource, next);
-            var managedAgainOn = (resource.UnmanagedOnNodes ?? GetUnmanagedNodes(resource, previous)) - unmanagedOn;
+            var previouslyUnmanagedOn = resource.UnmanagedOnNodes ?? GetUnmanagedNodes(resource, previous);
+            var managedAgainOn = previouslyUnmanagedOn - unmanagedOn;
             resource.UnmanagedOnNodes = unmanagedOn;
             // On a node that stayed managed, running resources were monitored, so only stopped ones need a probe.
             var isManagedAgainElsewhere =
                 managedAgainOn.Overlaps(resources.Configuration.AllNodes) && resource.State == ResourceState.Stopped;
+            // This node's maintenance has ended, but the resource itself stays unmanaged. Nothing has monitored it.
             var hasLeftMaintenanceUnmanaged =
                 previous.IsUnderMaintenance && !resources.ManagementState.IsUnderMaintenance
                     && unmanagedOn.Contains(resources.Self);
@@ -108,32 +124,42 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     }
 
     /// <summary>
-    /// After the stop of an old instance, probes the new resources that may be the same thing, even through another
-    /// agent. They may have been found running only because of the old one. They become unknown before its stop is
-    /// reported, or the coordinator would start their dependents.
+    /// After the stop of an orphan or outdated instance, probes the new resources that may be the same thing, even
+    /// through another agent. For example, two resources that name the same mount are both found running, and stopping
+    /// one ends both. The aliases become unknown before the stop is reported. Otherwise the coordinator would still
+    /// take them for running, and start their dependents.
     /// </summary>
     public void ProbePossibleAliases(LocalResource stopped, Effects effects)
     {
         if (stopped.CallAction != AgentAction.Stop || !(stopped.IsOrphan || stopped.IsOutdated)) return;
-        var aliases = Array.FindAll(resources.All, other =>
-            other is { IsOrphan: false, IsOutdated: false } and not { State: ResourceState.Unknown, CallId: 0 }
-            && (other == stopped.Successor
-                || (other.MayBeAlias
-                    && (other.IsNewSinceOrphans || other.AppliedDefinition.Agent == stopped.AppliedDefinition.Agent))));
+        var aliases = Array.FindAll(resources.All, other => MayHaveEndedWith(other, stopped));
         foreach (var alias in aliases) RequestProbe(alias, effects);
         if (aliases.Length > 0) calls.ProbeUnknown(effects);
     }
 
+    /// <summary>Whether the stop may also have ended the instance that was found for the other resource.</summary>
+    private static bool MayHaveEndedWith(LocalResource other, LocalResource stopped)
+    {
+        if (other.IsOrphan || other.IsOutdated) return false;
+        var isProbeStillToCome = other is { State: ResourceState.Unknown, CallId: 0 };
+        if (isProbeStillToCome) return false;
+        if (other == stopped.Successor) return true;
+        return other.MayBeAlias
+            && (other.IsNewSinceOrphans || other.AppliedDefinition.Agent == stopped.AppliedDefinition.Agent);
+    }
+
     /// <summary>
-    /// Lets a renamed resource adopt its old instance, once its agent has found that under the new id. Some agents
-    /// identify their instance by the id, and then the orphan is stopped instead. A probe of the orphan is awaited
-    /// first, since its state decides (an-unmanaged-primary-is-renamed-without-a-restart).
+    /// Lets a renamed resource adopt the running instance of its orphan, once a probe under the new id has found that
+    /// instance. Some agents identify their instance by the id and find nothing, and then the orphan is stopped
+    /// instead. If the orphan is being probed, the decision waits for the result, because adoption requires both to be
+    /// in the same state (an-unmanaged-primary-is-renamed-without-a-restart).
     /// </summary>
     /// <param name="resource">The orphan or its successor, whichever had the call that has ended.</param>
     public void AdoptRenamedInstance(LocalResource resource, Effects effects)
     {
-        if ((resource.Successor ?? resource) is not { Predecessor: { } orphan, IsStateKnown: true } successor
-            || orphan is { CallId: not 0, CallAction: AgentAction.Monitor }) return;
+        var successor = resource.Successor ?? resource;
+        if (successor.Predecessor is not { } orphan || !successor.IsStateKnown) return;
+        if (orphan is { CallId: not 0, CallAction: AgentAction.Monitor }) return;
         var isAdopted = successor.TryAdoptPredecessor();
         resources.ReportStatus(successor, effects);
         if (isAdopted) resources.ForgetOrphan(orphan, effects);
@@ -188,6 +214,8 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     /// <summary>The nodes on which an operator is free to start and stop the resource by hand.</summary>
     private NodeSet GetUnmanagedNodes(LocalResource resource, CareChanged care)
     {
+        // IsUnderMaintenance is also set if only this node is under maintenance. It stands for the whole cluster if
+        // this node is not listed individually, or if the cluster file says so.
         var isClusterMaintenance = care.IsUnderMaintenance
             && (!care.Maintenance.Contains(resources.Self) || resources.Configuration.Properties.MaintenanceMode);
         if (isClusterMaintenance) return resources.Configuration.AllNodes;
@@ -207,6 +235,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         }
         else if (isDropped)
         {
+            // A requested reload will not happen now. The coordinator waits for a report all the same.
             resources.ReportStatus(resource, effects);
         }
     }

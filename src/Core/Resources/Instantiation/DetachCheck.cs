@@ -8,7 +8,10 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, AutonomousStopPolicy autonomousStopPolicy)
 {
+    // The states in the last ResourcesLeftRunning; null if there was none, or it said that the node does not detach.
     private InstanceState[]? _lastReported;
+
+    // Whether the next report is sent even if nothing has changed, because NodeLeaving has asked for one.
     private bool _mustReport;
 
     /// <summary>
@@ -30,7 +33,8 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, Au
     }
 
     /// <summary>
-    /// Reports what a leaving node leaves running, once those resources have settled, or that it does not detach.
+    /// Reports what a leaving node leaves running, or reports that it does not detach. The list is held back while an
+    /// agent is changing or probing one of those resources, or tickets are in use here. Called after each step.
     /// </summary>
     public void AfterStep(Effects effects)
     {
@@ -53,7 +57,8 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, Au
 
     private void ReportIfChanged(InstanceState[]? instances, Effects effects)
     {
-        if (!_mustReport && (instances ?? []).SequenceEqual(_lastReported ?? [])) return;
+        var isUnchanged = (instances ?? []).SequenceEqual(_lastReported ?? []);
+        if (isUnchanged && !_mustReport) return;
         _lastReported = instances;
         _mustReport = false;
         effects.Raise(new ResourcesLeftRunning(instances));

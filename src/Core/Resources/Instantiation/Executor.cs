@@ -18,6 +18,11 @@ namespace Ocf.Resources;
 /// view ends, and is reported as in progress. Third, an uncertain state (a probe, start or monitor that failed or never
 /// ended) is reported as Failed, not as Stopped.
 /// <para>
+/// An orphan is a resource that was deleted from the configuration and may still run; if it was renamed or replaced,
+/// the new resource is its successor. A resource is outdated while it runs with an older definition than the configured
+/// one. <c>CareChanged</c> says which resources are unmanaged or under maintenance.
+/// </para>
+/// <para>
 /// This folder runs the resources of one node. <c>Executor</c> is the component, <c>ActionRequestHandler</c> validates
 /// the coordinator's requests, and <c>AgentCalls</c> calls the agents. <c>LocalResources</c> holds and reports the
 /// state of each <c>LocalResource</c>, and <c>ResourceMonitor</c> monitors them. <c>AutonomousStopPolicy</c> and
@@ -119,7 +124,12 @@ public sealed class Executor : IInstantiation, IDescribed
         state.Add("stops everything", _autonomousStopPolicy.StopsEverything);
         foreach (var resource in _resources.All)
         {
-            var kind = resource.IsOrphan ? ", orphan" : resource.IsOutdated ? ", outdated" : "";
+            var kind = resource switch
+            {
+                { IsOrphan: true } => ", orphan",
+                { IsOutdated: true } => ", outdated",
+                _ => "",
+            };
             var call = resource.CallId == 0 ? "" : $", {resource.CallAction} under way";
             var failures =
                 resource.FailCount == 0 ? "" : $", failed {resource.FailCount} times: {resource.FailureReason}";
@@ -247,6 +257,7 @@ public sealed class Executor : IInstantiation, IDescribed
         _detachCheck.AfterStep(effects);
     }
 
+    /// <summary>Applies the management state, and resumes the reports that a reconfiguration has suspended.</summary>
     private void ApplyCareAndResume(CareChanged care, Effects effects)
     {
         OnCareChanged(care, effects);
@@ -316,12 +327,14 @@ public sealed class Executor : IInstantiation, IDescribed
 
     private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
-        _resources.WasJustReset = now - _returnedFromResetAt < _resources.Configuration.Properties.FenceLoopWindow;
+        _resources.WasJustReset = _returnedFromResetAt is { } resetAt
+            && now - resetAt < _resources.Configuration.Properties.FenceLoopWindow;
         var wasReload = resource.CallAction == AgentAction.Reload;
         _monitoring.TraceReply(now, resource, reply, effects);
         _reconciler.ProbePossibleAliases(resource, effects);
         _agentCalls.OnReply(resource, reply, effects);
         OnAgentIdle(resource, effects);
+        // The number of concurrent reloads is limited, so another resource may have been waiting for this one.
         if (wasReload) _reconciler.ReloadOutdated(effects);
         Invariant.That(resource.CallId != reply.Id);
     }
@@ -346,8 +359,11 @@ public sealed class Executor : IInstantiation, IDescribed
         var previousCare = _resources.ManagementState;
         _resources.ApplyManagementState(care, effects);
         _reconciler.ProbeManagedAgain(previousCare, care, effects);
-        if (previousCare.IsUnderMaintenance == care.IsUnderMaintenance
-            && previousCare.IsManaged.SequenceEqual(care.IsManaged)) return;
+        var isUnchanged = previousCare.IsUnderMaintenance == care.IsUnderMaintenance
+            && previousCare.IsManaged.SequenceEqual(care.IsManaged);
+        if (isUnchanged) return;
+
+        // The status of an outdated resource, or of an orphan with a successor, depends on whether it is managed.
         foreach (var resource in _resources.All)
             if (resource.IsOutdated || resource.Successor is not null)
                 _resources.ReportStatus(resource, effects);
@@ -364,14 +380,17 @@ public sealed class Executor : IInstantiation, IDescribed
         _resources.ReportStatus(resource, effects);
     }
 
+    /// <summary>Handles an operator's cleanup: clears the resource's failures, and probes it if it is down.</summary>
     private void OnForgetFailures(ForgetFailures request, Effects effects)
     {
         if (_resources.Find(request.Resource) is not { } resource) return;
         resource.CleanUp();
+        // The cleanup may have confirmed that nothing runs with an old definition, which can then be replaced.
         if (resource.IsGone) _reconciler.Advance(resource, effects);
         _monitoring.ClearTrace(resource);
         var isDown = resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed;
-        var needsProbe = isDown || (request.LooksAlways && resource.State.IsRunning());
+        var probesEvenIfRunning = request.LooksAlways;
+        var needsProbe = isDown || (probesEvenIfRunning && resource.State.IsRunning());
         if (resource.CallId == 0 && needsProbe)
         {
             // The operator may or may not have fixed the resource by hand, so probe it.

@@ -22,6 +22,8 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
 
     // The ids of the resources that have a failure attribute.
     private readonly SortedSet<string> _storedIds = new(StringComparer.Ordinal);
+
+    // The id of the machine's current boot. Only failures that were stored with this id are restored.
     private string _boot = "";
     private bool _hasRestored;
 
@@ -91,8 +93,10 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
     }
 
     /// <summary>
-    /// Formats the attribute's value as <c>BOOT@DIGEST@TIME COUNT BAN RECOVERY ACTION REASON</c>. The digest and the
-    /// time are part of the first word, which an earlier release ignores on other nodes.
+    /// Formats the attribute's value as <c>BOOT@DIGEST@TIME COUNT BAN RECOVERY ACTION REASON</c>. DIGEST identifies the
+    /// definition that failed, TIME is that of the last failure, and RECOVERY (<c>Demands</c>) is the response that is
+    /// required until a cleanup. The digest and the time are appended to the first word for compatibility: an earlier
+    /// release does not look at that word in the attributes of other nodes.
     /// </summary>
     private string FormatAttribute(FailuresChanged changed)
     {
@@ -142,8 +146,9 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
     internal static FailuresRecalled? ParseAttribute(Resource resource, string? value, out string boot)
     {
         boot = "";
-        if (value?.Split(' ', 6)
-            is not [var origin, var countText, var banText, var demandsText, var failed, var reason])
+        const int fieldCount = 6; // See FormatAttribute. The last field, the reason, may contain spaces.
+        var fields = value?.Split(' ', fieldCount);
+        if (fields is not [var origin, var countText, var banText, var demandsText, var failed, var reason])
             return null;
         // The first word is BOOT@DIGEST@TIME. The digest and the time may be missing.
         var parts = origin.Split('@');

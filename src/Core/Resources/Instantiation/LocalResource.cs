@@ -13,6 +13,10 @@ namespace Ocf.Resources;
 /// instance runs with. While they differ, the resource is outdated, until a reload or a stop. A deleted resource is an
 /// orphan until nothing is left of it. If it was renamed or replaced, it is linked to the new resource as its
 /// predecessor.
+/// <para>
+/// The class has five groups of state: the definitions and reloads; the links between orphans and successors; the
+/// <see cref="State"/> and its monitors; the call in progress, with the requests that wait for it; and the failures.
+/// </para>
 /// </remarks>
 /// <param name="number">Identifies the resource in timers. It is unique within this incarnation.</param>
 /// <param name="getUnixTime">Returns the wall-clock time of the current step.</param>
@@ -20,6 +24,8 @@ internal sealed class LocalResource(
     Resource definition, NodeId self, int number, bool isProbingDisabled, Func<long> getUnixTime)
 {
     private long _lastCallId;
+
+    // The monitor options have changed, and are applied once the agent is free.
     private bool _hasPendingMonitorChange;
 
     // The state may be wrong, so the resource is probed as soon as its agent is free.
@@ -40,11 +46,13 @@ internal sealed class LocalResource(
     // The last promotable definition, kept while the resource is no longer promotable but may still be promoted.
     private Resource? _lastPromotable;
 
-    // An operator has requested a reload; and the agent has answered that it has no reload action.
+    // An operator has requested a reload that has not begun yet.
     private bool _isReloadRequested;
+
+    // The agent has answered that it has no reload action, so the configured definition needs a restart.
     private bool _cannotReload;
 
-    // The definition that the reload in progress applies.
+    // The definition that the reload in progress applies; null if there is no reload, or it changes no definition.
     private Resource? _reloadingTo;
 
     // A version that grows with every failure and every cleanup, and the last version sent to FailureMemory.
@@ -58,7 +66,7 @@ internal sealed class LocalResource(
     // The notification with which the agent was last called.
     private RunAction? _deliveredNotification;
 
-    // The health concern in the last report.
+    // The reason why the instance was degraded in the last report; null if it was not.
     private string? _reportedConcern;
 
     /// <summary>
@@ -66,7 +74,10 @@ internal sealed class LocalResource(
     /// </summary>
     public Resource Definition { get; private set; } = definition;
 
-    /// <summary>What the agent is called with: the configured options, and the definition of the instance.</summary>
+    /// <summary>
+    /// What the agent is called with: the configured definition, but with the agent and parameters with which the
+    /// instance was started or last reloaded. It is the same object as <see cref="Definition"/> if those are equal.
+    /// </summary>
     public Resource AppliedDefinition { get; private set; } = definition;
 
     /// <summary>
@@ -84,7 +95,7 @@ internal sealed class LocalResource(
 
     public bool IsOutdated => !ReferenceEquals(AppliedDefinition, Definition) || HasUnconfirmedReload;
 
-    /// <summary>Null unless the resource has been deleted.</summary>
+    /// <summary>The orphan's place in the stop order; null unless the resource has been deleted.</summary>
     public Dependencies? OrphanDependencies { get; private set; }
 
     public bool IsOrphan => OrphanDependencies is not null;
@@ -100,7 +111,10 @@ internal sealed class LocalResource(
     /// </summary>
     public bool MayBeAlias { get; private set; } = true;
 
-    /// <summary>Whether this is an orphan or an outdated instance of which nothing runs any more.</summary>
+    /// <summary>
+    /// Whether this is an orphan or an outdated instance of which nothing runs any more. That includes one whose agent
+    /// rejects the definition, provided that nothing can have been started with it.
+    /// </summary>
     public bool IsGone => (IsOrphan || IsOutdated)
         && (State == ResourceState.Stopped || (IsStuckOnDefinition && !_mayHaveRun));
 
@@ -174,6 +188,7 @@ internal sealed class LocalResource(
     /// <summary>The call under way, or zero. A reply with another id is late or not ours.</summary>
     public long CallId { get; private set; }
 
+    /// <summary>The action of the call under way, or else of the last call.</summary>
     public AgentAction CallAction { get; private set; }
 
     /// <summary>The last call by which the agent may have replaced the processes of the resource.</summary>
@@ -220,6 +235,7 @@ internal sealed class LocalResource(
 
     /// <summary>
     /// The recovery that the resource's failures require, until it is done or an operator has cleaned up.
+    /// <c>Ignore</c> means none, and <c>Restart</c> is a restart that an operator or a failed reload has requested.
     /// </summary>
     private OnFail RequiredRecovery { get; set; }
 
@@ -264,10 +280,11 @@ internal sealed class LocalResource(
     {
         var previous = Definition;
         Invariant.That(next.Id == previous.Id);
-        _needsProbe |=
-            IsOrphan || (IsProbingDisabled && !disablesProbing) || next.IsPromotable != previous.IsPromotable;
-        _hasPendingMonitorChange |= (next.Monitor, next.MonitorTimeout) != (previous.Monitor, previous.MonitorTimeout)
-            || !next.Watch.IsSameAs(previous.Watch) || IsProbingDisabled != disablesProbing;
+        var isProbingNewlyEnabled = IsProbingDisabled && !disablesProbing;
+        _needsProbe |= IsOrphan || isProbingNewlyEnabled || next.IsPromotable != previous.IsPromotable;
+        var haveMonitorsChanged = (next.Monitor, next.MonitorTimeout) != (previous.Monitor, previous.MonitorTimeout)
+            || !next.Watch.IsSameAs(previous.Watch);
+        _hasPendingMonitorChange |= haveMonitorsChanged || IsProbingDisabled != disablesProbing;
         var mayBePromoted = InstanceDefinition.IsPromotable && State != ResourceState.Stopped;
         _lastPromotable = mayBePromoted && !next.IsPromotable ? InstanceDefinition : null;
         if (IsOrphan || !next.HasSameDefinition(previous)) ResetForNewDefinition();
@@ -276,6 +293,7 @@ internal sealed class LocalResource(
         IsProbingDisabled = disablesProbing;
         OrphanDependencies = null;
         IsLeftRunning = false;
+        // Combine the instance's agent and parameters with the new options.
         SetAppliedDefinition(AppliedDefinition);
         if (next.FailureTimeout == previous.FailureTimeout || FailCount == 0) return;
         _failureVersion++; // The timer of the old timeout becomes stale.
@@ -378,7 +396,7 @@ internal sealed class LocalResource(
     public void RequestProbe() => _needsProbe = true;
 
     /// <summary>
-    /// Clears a pending doubt about the state once the agent is free. Returns true if the resource must be probed now.
+    /// Clears a pending probe request once the agent is free. Returns true if the resource must be probed now.
     /// </summary>
     public bool TryClearProbeRequest()
     {
@@ -390,8 +408,8 @@ internal sealed class LocalResource(
 
     /// <summary>
     /// Applies changed monitor options once the agent is free, so that a monitor in progress is judged by the options
-    /// with which it began. The machine starts watching a process only with an agent call, so a monitor is due at once
-    /// if such a watch is configured.
+    /// with which it began. With a passive watch, the operating system reveals the end of the resource (by a pid file,
+    /// cgroup, port or file). The host sets up such a watch only during an agent call, so a monitor is due at once.
     /// </summary>
     public void ApplyMonitorChange(Effects effects)
     {
@@ -399,7 +417,8 @@ internal sealed class LocalResource(
         Invariant.That(!State.IsChanging());
         _hasPendingMonitorChange = false;
         Monitors.Reconfigure(Definition);
-        LastChangingCallId = _lastCallId + 1; // What the machine has watched so far may be another process or file.
+        // Count the next call as a changing one, because the host may so far have watched another process or file.
+        LastChangingCallId = _lastCallId + 1;
         Health?.Reconfigure(Definition);
         if (State.IsRunning() || State == ResourceState.Stopped)
             EnterState(State, effects, isMonitorDue: State.IsRunning() && Definition.Watch.IsPassive);
@@ -414,8 +433,22 @@ internal sealed class LocalResource(
         State = state;
         MayRetryStop = false;
         Generation++;
+        UpdateInstanceFlags(previousState, state);
+        BeginMonitors(previousState, state, isMonitorDue, effects);
+        Invariant.That(state != ResourceState.Starting || Health is null);
+        if (state == ResourceState.Starting) StartFencingToken = FencingToken;
+        var hasLiveInstance = state.IsRunning()
+            || state is ResourceState.Starting or ResourceState.Promoting or ResourceState.Demoting;
+        if (hasLiveInstance) Health ??= new InstanceHealth(Definition, number);
+        else Health = null;
+        if (state.IsRunning()) Health?.Begin(Generation, previousState == ResourceState.Starting, effects);
+    }
+
+    /// <summary>Updates what is known about the instance after a change of state.</summary>
+    private void UpdateInstanceFlags(ResourceState previousState, ResourceState state)
+    {
         if (state is ResourceState.Started or ResourceState.Stopped) _lastPromotable = null;
-        // A failed primary stays one while it is being demoted.
+        // A failed primary stays one while it is being demoted, and no longer is one when the demotion has ended.
         if (state != ResourceState.Demoting)
             IsFailedPrimary = state == ResourceState.Failed && previousState != ResourceState.Demoting
                 && (previousState.MayBePromoted() || _wasFoundPromoted);
@@ -426,10 +459,16 @@ internal sealed class LocalResource(
             _mayHaveRun = false;
             MayBeAlias = false;
         }
-        // The agent has accepted this definition before, so a probe that fails now proves nothing, and an operator may
-        // have started it by hand (a-service-that-was-moved-by-hand-outlasts-a-failed-probe).
-        var isReprobed = (previousState, state, MayBeAlias) is (ResourceState.Stopped, ResourceState.Unknown, false);
+
+        // A resource that was seen stopped with this definition is probed again. The agent accepted the definition
+        // then, so an operator may have started the resource by hand, even if the agent rejects it now
+        // (a-service-that-was-moved-by-hand-outlasts-a-failed-probe).
+        var isReprobed = previousState == ResourceState.Stopped && state == ResourceState.Unknown && !MayBeAlias;
         _mayHaveRun |= state.IsRunning() || state == ResourceState.Expected || isReprobed;
+    }
+
+    private void BeginMonitors(ResourceState previousState, ResourceState state, bool isMonitorDue, Effects effects)
+    {
         MonitorRole? role = state switch
         {
             ResourceState.Started => MonitorRole.Unpromoted,
@@ -437,19 +476,13 @@ internal sealed class LocalResource(
             ResourceState.Stopped when !IsProbingDisabled => MonitorRole.Stopped,
             _ => null,
         };
-        // Monitor promptly: RabbitMQ publishes its name only in a monitor after it has joined, and could never rejoin
-        // without that.
+        // Monitor a clone with notifications soon after its start. RabbitMQ's agent publishes the node's name only in a
+        // monitor that follows the join, and without that name the node could never rejoin.
         var monitorsPromptly = (previousState, state) is (ResourceState.Starting, ResourceState.Started)
             && Definition.CloneOptions is { Notifies: true };
         Monitors.Begin(
             role, Generation, staggersFirstRuns: previousState == ResourceState.Unknown || previousState == state,
             isMonitorDue, monitorsPromptly, effects);
-        Invariant.That(state != ResourceState.Starting || Health is null);
-        if (state == ResourceState.Starting) StartFencingToken = FencingToken;
-        var hasLiveInstance = state.IsRunning()
-            || state is ResourceState.Starting or ResourceState.Promoting or ResourceState.Demoting;
-        Health = hasLiveInstance ? Health ?? new InstanceHealth(Definition, number) : null;
-        if (state.IsRunning()) Health?.Begin(Generation, previousState == ResourceState.Starting, effects);
     }
 
     public AgentCall BeginCall(long id, AgentAction action, TimeSpan interval, TimeSpan timeout)
@@ -460,12 +493,13 @@ internal sealed class LocalResource(
         _lastCallId = id;
         CallAction = action;
         if (action != AgentAction.Monitor) LastChangingCallId = id;
+        var isScheduledMonitor =
+            interval > TimeSpan.Zero || (action == AgentAction.Monitor && State == ResourceState.Stopped);
+        // A reload passes the new definition, and the one that it replaces as Former.
         return new AgentCall(id, _reloadingTo ?? InstanceDefinition, action, interval, timeout)
         {
             Token = FencingToken,
-            Role = interval > TimeSpan.Zero || (action, State) is (AgentAction.Monitor, ResourceState.Stopped)
-                ? Monitors[Monitors.Current].Role
-                : MonitorRole.Started,
+            Role = isScheduledMonitor ? Monitors[Monitors.Current].Role : MonitorRole.Started,
             Former = _reloadingTo is null ? null : AppliedDefinition,
             Peer = action is AgentAction.MigrateTo or AgentAction.MigrateFrom ? MigrationPeer : null,
         };
@@ -565,9 +599,8 @@ internal sealed class LocalResource(
         var precedesStop = State == ResourceState.Failed
             && PendingNotification.News is { IsBefore: true, Action: AgentAction.Stop or AgentAction.Demote };
         // A notification is delivered once, and only to a running instance, or to a failed one before its stop.
-        var update = _deliveredNotification != PendingNotification && (State.IsRunning() || precedesStop)
-            ? PendingNotification.News
-            : null;
+        var isDeliverable = _deliveredNotification != PendingNotification && (State.IsRunning() || precedesStop);
+        var update = isDeliverable ? PendingNotification.News : null;
         if (update is null) PendingNotification = null;
         _deliveredNotification = PendingNotification;
         return update;
@@ -581,7 +614,8 @@ internal sealed class LocalResource(
     /// <summary>
     /// Blocks the resource after a failed stop on a node that was just reset. Another reset would run into the same
     /// fault, and a watchdog cannot leave its node off (a-hung-file-server-causes-no-loop-of-resets). Only a plain
-    /// clone may stay blocked, because its other instances do not wait for this one.
+    /// clone (not promotable, and not limited to one instance) may stay blocked, because its other instances do not
+    /// wait for this one.
     /// </summary>
     public void BlockIfBrokenSinceBoot()
     {
@@ -593,6 +627,7 @@ internal sealed class LocalResource(
     public void RequestReload() => _isReloadRequested = Health is not null || MayBeFoundRunning;
 
     /// <summary>Returns true if a reload is to begin now, at an operator's request or for changed parameters.</summary>
+    /// <param name="mayApply">Whether changed parameters may be applied now without an operator's request.</param>
     /// <param name="isDropped">Set if an operator has requested a reload that is not carried out now.</param>
     public bool TryBeginReload(bool mayApply, out bool isDropped)
     {
@@ -600,6 +635,7 @@ internal sealed class LocalResource(
         var hasReason = _isReloadRequested || (IsOutdated && mayApply);
         var shouldReload = State.IsRunning() && !IsOrphan && !MustRestart && hasReason;
         isDropped = _isReloadRequested && !shouldReload;
+        // Keep the request only while a probe or a migration may still produce a running instance.
         _isReloadRequested &= MayBeFoundRunning;
         if (shouldReload && IsOutdated)
         {
@@ -621,7 +657,7 @@ internal sealed class LocalResource(
         LastFailedAction = failed;
         FailedAt = getUnixTime();
         Invariant.That(FailureReason != ""); // An empty reason means no failure.
-        if (ban > Ban) Ban = ban;
+        if (ban > Ban) Ban = ban; // Bans are ordered by severity, and the most severe one stays.
     }
 
     /// <summary>Counts the failure of the call that has just ended.</summary>
@@ -635,7 +671,8 @@ internal sealed class LocalResource(
         FailCount = Math.Min(FailCount + 1, Score.Infinity);
         RecordError(reason, failed, ban);
         var onFail = AgentVerdict.After(failed?.Action ?? AgentAction.Monitor, Definition.OnFail);
-        // Every failure implies a restart, so Restart is not recorded: it would hide other demands.
+        // Keep the most severe recovery; OnFail is ordered by severity. Every failure implies a restart, so Restart is
+        // not recorded, and a restart that was requested earlier is dropped.
         if (RequiredRecovery == OnFail.Restart) RequiredRecovery = OnFail.Ignore;
         if (onFail > RequiredRecovery && onFail != OnFail.Restart) RequiredRecovery = onFail;
         ScheduleFailureExpiry(effects);
@@ -698,20 +735,22 @@ internal sealed class LocalResource(
     /// <param name="isManaged">
     /// If false, the instance keeps running with its old definition, and counts as healthy.
     /// </param>
-    /// <param name="endsWithOrphan">See <see cref="LocalResourceRegistry.MayShareInstanceWithOrphan"/>.</param>
+    /// <param name="endsWithOrphan">
+    /// The resource may be the same instance as an orphan that is to be stopped, and so would end with it.
+    /// </param>
     public ResourceStatus BuildStatus(ViewId view, bool isManaged, bool endsWithOrphan)
     {
         if (IsGone) return ResourceStatus.Unknown with { ActionId = GetLastActionId(view) };
         var needsRestart =
             isManaged && RequiredRecovery == OnFail.Ignore && (MustRestart || endsWithOrphan) && State.IsRunning();
-        // Report the pending restart, because the dry run of the command that manages the resource again has only this
-        // report.
+        // An unmanaged resource is restarted only once it is managed again. Report it as outdated already, because the
+        // dry run of the command that manages it again can predict the restart only from this report.
         var needsRestartLater = !isManaged && endsWithOrphan && State.IsRunning();
+        var reportedState = _needsProbe ? ResourceState.Unknown : State;
+        var recovery = needsRestart ? OnFail.Restart : RequiredRecovery;
         return new ResourceStatus(
-            _needsProbe ? ResourceState.Unknown : State, FailCount, Ban, GetLastActionId(view), StatusReason,
-            needsRestart ? OnFail.Restart : RequiredRecovery, IsDegraded, LastFailedAction,
-            IsOutdated || needsRestartLater, FailedAt: FailedAt,
-            IsFailedPrimary: IsFailedPrimary);
+            reportedState, FailCount, Ban, GetLastActionId(view), StatusReason, recovery, IsDegraded, LastFailedAction,
+            IsOutdated || needsRestartLater, FailedAt: FailedAt, IsFailedPrimary: IsFailedPrimary);
     }
 
     /// <summary>
@@ -751,6 +790,8 @@ internal sealed class LocalResource(
         }
         else if (target is not null && AgentVerdict.Exited(reply, AgentVerdict.Unimplemented))
         {
+            // The agent has no reload action, so the instance is unchanged. A restart is needed, unless the
+            // configuration has changed again during the call.
             HasUnconfirmedReload = false;
             _cannotReload = target.HasSameDefinition(Definition);
         }

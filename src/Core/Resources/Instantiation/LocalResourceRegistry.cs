@@ -8,6 +8,12 @@ namespace Ocf.Resources;
 /// definitions. When the configuration changes, a resource keeps its state, its timers and its call in progress (paper
 /// 4.7), although its index may change. So timers identify it by a stable number instead.
 /// </summary>
+/// <remarks>
+/// An orphan's <i>successor</i> is the configured resource that takes its place: the same resource under a new id (a
+/// rename), or a new resource with the same dependents (a replacement). The orphan is the successor's
+/// <i>predecessor</i> until a probe has shown whether the successor can <i>adopt</i> its running instance. An orphan
+/// is <i>gone</i> once nothing of it runs. A resource that is deleted while unmanaged is <i>left running</i>.
+/// </remarks>
 internal abstract class LocalResourceRegistry
 {
     /// <summary>The most deleted resources that are remembered, in each of the tables below.</summary>
@@ -75,6 +81,7 @@ internal abstract class LocalResourceRegistry
     public ResourceGroup GetGroup(int resource) => Configuration.Groups[_groupIndexes[resource]];
 
     /// <summary>Whether the cluster may start, stop and reload the resource on this node.</summary>
+    /// <remarks>Apart from maintenance of this node, these are the resources that a deletion would stop.</remarks>
     public bool IsManaged(LocalResource resource) =>
         !ManagementState.IsUnderMaintenance && IsStoppedOnDeletion(resource);
 
@@ -90,8 +97,11 @@ internal abstract class LocalResourceRegistry
     /// fails, and the node would be fenced. So an action for the other id is dropped meanwhile, and the coordinator
     /// repeats it.
     /// </summary>
-    public bool IsAliasChanging(LocalResource resource) =>
-        (resource.Successor ?? FindReplacedOrphan(resource))?.State.IsChanging() == true;
+    public bool IsAliasChanging(LocalResource resource)
+    {
+        var alias = resource.Successor ?? FindReplacedOrphan(resource);
+        return alias is not null && alias.State.IsChanging();
+    }
 
     /// <summary>
     /// Returns the state to report. A renamed, unmanaged resource counts as running while its previous instance exists,
@@ -136,8 +146,9 @@ internal abstract class LocalResourceRegistry
     public void Restore(Started started)
     {
         var records = _store.Restore(started).ToArray();
-        // Skip orphans whose id is configured again: they were not in the last configuration, and must not hide that
-        // their successor was renamed back (a-rename-undone-by-a-restart-stops-nothing-under-its-user).
+        // Find renames by comparing the stored definitions with the configured ones. Leave out a stored orphan that has
+        // a successor and whose own id is configured again. For example, A was renamed to B, and is now renamed back:
+        // the record of A would hide that B has become A (a-rename-undone-by-a-restart-stops-nothing-under-its-user).
         var previous = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
         var renamed =
             RenameDetector.FindRenames([.. previous.Select(each => each.ToResource())], Configuration.Resources);
@@ -146,6 +157,8 @@ internal abstract class LocalResourceRegistry
         {
             var resource = Find(record.Resource);
             var successor = Find(renamed.GetValueOrDefault(record.Resource, record.Successor));
+            // A deleted resource becomes an orphan if it has a successor or is to be stopped. Otherwise it is left
+            // running.
             var mustBeTracked =
                 successor is not null || (record.IsManaged && !Configuration.Properties.MaintenanceMode);
             if (resource is null && mustBeTracked)
@@ -161,10 +174,18 @@ internal abstract class LocalResourceRegistry
             else resource.Restore(record);
         }
 
+        // A resource without a stored definition still has MayBeAlias set, so it is new, and may be one of the orphans.
         if (_orphans.Count > 0)
             foreach (var resource in _configured)
                 resource.IsNewSinceOrphans = resource.MayBeAlias;
 
+
+        RestoreExpectedMigrations(started);
+    }
+
+    /// <summary>Restores which resources were migrating here when the previous incarnation ended.</summary>
+    private void RestoreExpectedMigrations(Started started)
+    {
         // Without a record, the disk may have been replaced, so any resource may be migrating here.
         if (started.Records.OfType<ExpectedRecord>().SingleOrDefault() is not { } expected)
             foreach (var resource in _configured)
@@ -221,28 +242,18 @@ internal abstract class LocalResourceRegistry
     {
         Invariant.That(next.AllNodes.Contains(Self));
         var previous = Configuration;
-        // An id whose instance is gone is free to become the new id of another resource.
+        // Find the renames (old id to new id), also from resources that an earlier change deleted. Leave out such a
+        // resource if its id is configured again and its instance is gone: that id may be the new id of another one.
         var deletedBefore = _recentlyDeleted.Values
             .Where(each => next.FindResource(each.Id) < 0 || _orphans.ContainsKey(each.Id));
         var renamed = RenameDetector.FindRenames([.. previous.Resources, .. deletedBefore], next.Resources);
         var earlierOrphans = Orphans.ToArray();
         var deleted = _configured.Where(each => next.FindResource(each.Definition.Id) < 0)
-            .Select(each => (Resource: each, Stays: !IsStoppedOnDeletion(each) || next.Properties.MaintenanceMode))
+            .Select(each =>
+                (Resource: each, KeepsRunning: !IsStoppedOnDeletion(each) || next.Properties.MaintenanceMode))
             .ToArray();
-        // Keep unmanaged resources unmanaged, also under a new id.
-        var unmanaged = new SortedSet<string>(
-            from each in previous.Resources
-            where !ManagementState.IsManaged[_groupIndexes[each.Index]]
-            select renamed.GetValueOrDefault(each.Id, each.Id),
-            StringComparer.Ordinal);
         foreach (var (resource, _) in deleted) _orphans.Add(resource.Definition.Id, resource);
-        ManagementState = ManagementState with
-        {
-            IsManaged =
-                [.. next.Groups.Select(
-                    each => each.IsLookedAfter && !each.Members.Any(member => unmanaged.Contains(member.Id)))],
-            IsUnderMaintenance = ManagementState.IsUnderMaintenance || next.Properties.MaintenanceMode,
-        };
+        ManagementState = CarryOverManagementState(next, renamed);
         BuildIndex(next, (member, group, isUnprobed) => GetOrCreateResource(member, group, isUnprobed, effects));
 
         // Link each deleted resource to its successor: the renamed resource, or else a new one with the same
@@ -251,36 +262,76 @@ internal abstract class LocalResourceRegistry
         foreach (var (resource, keepsRunning) in deleted)
         {
             var dependencies = Dependencies.ForResource(resource.Definition, previous);
-            if (Find(renamed.GetValueOrDefault(resource.Definition.Id, "")) is { IsProbingDisabled: false } successor)
+            if (FindRenamedSuccessor(resource, renamed) is { } successor)
                 successor.BecomeSuccessorOf(resource, effects);
             else if (!keepsRunning) FindReplacement(dependencies, created)?.BecomeSuccessorOf(resource);
             resource.MarkAsOrphan(dependencies, keepsRunning && resource.Successor is null);
         }
 
-        foreach (var orphan in earlierOrphans.Where(each => each is { IsOrphan: true, Successor: null }))
-            if (Find(renamed.GetValueOrDefault(orphan.Definition.Id, "")) is { IsProbingDisabled: false } successor)
-                successor.BecomeSuccessorOf(orphan);
+        RelinkOrphans(earlierOrphans, renamed);
+        RememberDeleted(deleted.Select(each => each.Resource.Definition), renamed);
+        StoreAllDefinitions(effects);
+    }
 
-        // An orphan of an earlier change follows its successor to the next id.
+    /// <summary>
+    /// Returns the management state for the groups of the next configuration, which must not be installed yet. An
+    /// unmanaged resource stays unmanaged, also under a new id.
+    /// </summary>
+    private CareChanged CarryOverManagementState(ClusterConfiguration next, SortedDictionary<string, string> renamed)
+    {
+        var unmanagedIds = new SortedSet<string>(
+            from each in Configuration.Resources
+            where !ManagementState.IsManaged[_groupIndexes[each.Index]]
+            select renamed.GetValueOrDefault(each.Id, each.Id),
+            StringComparer.Ordinal);
+        return ManagementState with
+        {
+            IsManaged = [.. next.Groups.Select(StaysManaged)],
+            IsUnderMaintenance = ManagementState.IsUnderMaintenance || next.Properties.MaintenanceMode,
+        };
+
+        bool StaysManaged(ResourceGroup resourceGroup) =>
+            resourceGroup.IsLookedAfter && !resourceGroup.Members.Any(member => unmanagedIds.Contains(member.Id));
+    }
+
+    /// <summary>Returns the resource under its new id; null if it was not renamed, or is not probed here.</summary>
+    private LocalResource? FindRenamedSuccessor(LocalResource deleted, SortedDictionary<string, string> renamed) =>
+        Find(renamed.GetValueOrDefault(deleted.Definition.Id, "")) is { IsProbingDisabled: false } successor
+            ? successor
+            : null;
+
+    /// <summary>Updates the successors and dependencies of the orphans after a configuration change.</summary>
+    private void RelinkOrphans(LocalResource[] earlierOrphans, SortedDictionary<string, string> renamed)
+    {
+        // An orphan of an earlier change may only now have been created again under a new id.
+        foreach (var orphan in earlierOrphans.Where(each => each is { IsOrphan: true, Successor: null }))
+            FindRenamedSuccessor(orphan, renamed)?.BecomeSuccessorOf(orphan);
+
+        // If A was renamed to B, and B is now renamed to C, then C also becomes the successor of A.
         foreach (var orphan in Orphans)
             if (orphan.Successor is { IsOrphan: true } deletedSuccessor)
                 orphan.SetSuccessor(deletedSuccessor.Successor);
+
+        // The other orphans keep their place in the stop order, under their neighbours' new ids.
         foreach (var orphan in Orphans)
             if (!renamed.ContainsKey(orphan.Definition.Id))
                 orphan.FollowRenames(renamed);
-
-        RememberDeleted(deleted.Select(each => each.Resource.Definition), renamed);
-        StoreAllDefinitions(effects);
     }
 
     /// <summary>
     /// Whether the resource is stopped when it is deleted. Maintenance of a single node only defers the stop, because
     /// the deleting operator may not know of it.
     /// </summary>
-    protected bool IsStoppedOnDeletion(LocalResource resource) => resource.IsOrphan
-        ? !resource.IsLeftRunning && (resource.Successor is not { } successor || IsStoppedOnDeletion(successor))
-        : ManagementState.IsManaged[_groupIndexes[resource.Definition.Index]]
-            && !Configuration.Properties.MaintenanceMode;
+    protected bool IsStoppedOnDeletion(LocalResource resource)
+    {
+        if (!resource.IsOrphan)
+            return ManagementState.IsManaged[_groupIndexes[resource.Definition.Index]]
+                && !Configuration.Properties.MaintenanceMode;
+        if (resource.IsLeftRunning) return false;
+
+        // An orphan with a successor is managed only as long as that successor is.
+        return resource.Successor is not { } successor || IsStoppedOnDeletion(successor);
+    }
 
     private void RememberDeleted(IEnumerable<Resource> deleted, SortedDictionary<string, string> renamed)
     {

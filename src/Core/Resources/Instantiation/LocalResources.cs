@@ -8,6 +8,12 @@ namespace Ocf.Resources;
 /// Holds the state of every resource on this node, decides which actions are allowed, and reports to the coordinator of
 /// the view (paper 4.4.1). A change is reported in the step in which it happens.
 /// </summary>
+/// <remarks>
+/// An orphan is a resource that was deleted from the configuration and may still run; if it was renamed or replaced,
+/// the new resource is its successor. A resource is <c>Expected</c> while it may arrive here by live migration. It is
+/// only "suspected" of that if this node has no record to tell (<c>MayHaveUnrecordedMigration</c>). A node is admitted,
+/// and may get resources, once the others can fence it.
+/// </remarks>
 internal sealed class LocalResources(ClusterConfiguration configuration, NodeId self)
     : LocalResourceRegistry(configuration, self)
 {
@@ -24,7 +30,11 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     // The configuration has changed. No action is accepted and nothing is reported until reporting is resumed, or the
     // next view begins.
     private bool _isReportingSuspended;
+
+    // The coordinator has revoked its actions up to this id in this view; zero if it has revoked none.
     private long _revokedUpTo;
+
+    // Whether the view really has quorum. IsQuorate is also true if the configuration ignores quorum.
     private bool _hasQuorum;
     private long _reportedWeight;
     private AdmissionChanged _admission = AdmissionChanged.Admitted;
@@ -40,7 +50,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         View is not null && Authority.MayManage(_hasQuorum, Configuration);
 
     /// <summary>
-    /// False while the node has no watchdog lease, so that only its watchdog could end what it started now.
+    /// False while this node's watchdog has no lease. The node may then be reset at any moment, so it starts nothing.
+    /// It is always true on a node without a watchdog.
     /// </summary>
     private bool HasLease { get; set; } = true;
 
@@ -65,7 +76,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>Whether less than <c>fence-loop-window</c> has passed since <see cref="ReturnedFromReset"/>.</summary>
     public bool WasJustReset { get; set; }
 
-    /// <inheritdoc cref="Groups.ScoresOverdue"/>
+    /// <summary>The ids of the resources whose changed promotion score has not been committed yet.</summary>
     private IReadOnlyList<string> OverdueScores { get; set; } = [];
 
     /// <summary>Whether a cluster topic is open that publishes the states of the resources.</summary>
@@ -105,6 +116,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         _isReportingSuspended = false;
         _revokedUpTo = 0;
         _reportedTo = NodeSet.Empty;
+        // A suspected migration counts only if the view's protocol level has live migration, which is known only now.
         foreach (var resource in All)
             if (resource is { State: ResourceState.Stopped, CallId: 0 }
                 && GetStateWhenAbsent(resource) != resource.State)
@@ -142,7 +154,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     /// <summary>
     /// False for an action that was revoked, or was planned with a configuration whose vital settings differ from this
-    /// node's.
+    /// node's. <c>Settings</c> is the hash of that configuration, or zero if an older coordinator sent none.
     /// </summary>
     public bool IsActionValid(RunAction action) => action.ActionId > _revokedUpTo
         && (action.Settings == 0 || SettingList.AgreeOnVital(action.Settings, _settingsHash));
@@ -255,6 +267,33 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>Changes a resource's state, stores what must survive a crash, and reports the change.</summary>
     public void EnterState(LocalResource resource, ResourceState state, Effects effects)
     {
+        AssertLegalTransition(resource, state);
+        if (resource.State == ResourceState.Stopping) StoppingCount--;
+        if (state == ResourceState.Stopping) StoppingCount++;
+        var wasExpected = resource.State == ResourceState.Expected;
+        var wasOnlySuspected = resource.MayHaveUnrecordedMigration;
+        resource.EnterState(state, effects);
+        // The ExpectedRecord lists the resources that are migrating here, and is written when that list changes. But
+        // suspicions are not written until the last one is resolved: the next incarnation would read the remaining ones
+        // as real migrations, which keep a node fenced (a-suspected-migration-keeps-no-node-from-unfencing). Without a
+        // record, it merely suspects every resource again.
+        var mustWriteRecord = wasOnlySuspected
+            ? wasExpected && !All.Any(each => each.MayHaveUnrecordedMigration)
+            : wasExpected || state == ResourceState.Expected;
+        if (mustWriteRecord) effects.Write(BuildExpectedRecord());
+        ReportStatus(resource, effects);
+        // Where probing is disabled, the definition is stored only while the resource is not stopped.
+        if (resource.IsProbingDisabled) StoreDefinition(resource, effects);
+        if (PublishesStates) effects.Raise(new StateEntered(resource.Definition.Id, state));
+        if (HasObserver)
+            effects.Raise(
+                new InstanceChanged(resource.Definition.Id, state, resource.FailCount, resource.FailureReason));
+        ReportWeight(effects);
+        Invariant.That(StoppingCount >= 0);
+    }
+
+    private void AssertLegalTransition(LocalResource resource, ResourceState state)
+    {
         Invariant.That(resource.State != state);
         // A change to a running resource may be decided during a monitor, and then waits for that call to end.
         Invariant.That(resource.CallId == 0 || (state.IsChanging() && state != ResourceState.Starting));
@@ -269,26 +308,6 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(isAgentResult || !state.IsRunning() || resource.State.IsRunning());
         Invariant.That(state != ResourceState.StopFailed || resource.State == ResourceState.Stopping);
         Invariant.That(state != ResourceState.Failed || resource.State != ResourceState.Stopped);
-        if (resource.State == ResourceState.Stopping) StoppingCount--;
-        if (state == ResourceState.Stopping) StoppingCount++;
-        var wasExpected = resource.State == ResourceState.Expected;
-        var wasOnlySuspected = resource.MayHaveUnrecordedMigration;
-        resource.EnterState(state, effects);
-        // Without a record, the next incarnation again suspects every resource of migrating here. Writing one early
-        // would turn the remaining suspicions into real migrations, which keep a node fenced
-        // (a-suspected-migration-keeps-no-node-from-unfencing).
-        var mustWriteRecord = wasOnlySuspected
-            ? wasExpected && !All.Any(each => each.MayHaveUnrecordedMigration)
-            : wasExpected || state == ResourceState.Expected;
-        if (mustWriteRecord) effects.Write(BuildExpectedRecord());
-        ReportStatus(resource, effects);
-        if (resource.IsProbingDisabled) StoreDefinition(resource, effects);
-        if (PublishesStates) effects.Raise(new StateEntered(resource.Definition.Id, state));
-        if (HasObserver)
-            effects.Raise(
-                new InstanceChanged(resource.Definition.Id, state, resource.FailCount, resource.FailureReason));
-        ReportWeight(effects);
-        Invariant.That(StoppingCount >= 0);
     }
 
     /// <summary>
@@ -325,12 +344,17 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         ReportStatus(resource, effects);
     }
 
+    /// <summary>
+    /// Reports one resource to the coordinator. <paramref name="refused"/> says that this node has refused the
+    /// coordinator's last action for it.
+    /// </summary>
     public void ReportStatus(LocalResource resource, Effects effects, bool refused = false)
     {
         resource.OnStatusReported(effects);
         if (View is null || _isReportingSuspended) return;
         if (resource.IsOrphan)
         {
+            // The successor's status depends on the orphan's. Part zero marks a single change, as opposed to a list.
             if (resource.Successor is { IsOrphan: false } successor) ReportStatus(successor, effects);
             if (View.Level >= FeatureLevel.Definitions)
                 effects.Send(
@@ -372,6 +396,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         var status = resource.BuildStatus(view, IsManaged(resource), MayShareInstanceWithOrphan(resource));
         if (status.State == ResourceState.Stopped)
         {
+            // An unmanaged resource counts as running while its instance still runs under its previous id.
             var state = GetStateIncludingOrphan(resource);
             if (state.IsRunning()) status = status with { State = state, IsOutdated = true };
         }
@@ -387,10 +412,20 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
             if (_hasQuorum) return status with { State = ResourceState.Unknown };
         }
 
+        return AdjustForStorageAccess(resource, status);
+    }
+
+    /// <summary>Returns the status to report for a resource that may lack its storage on this node.</summary>
+    private ResourceStatus AdjustForStorageAccess(LocalResource resource, ResourceStatus status)
+    {
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
+
+        // The fence devices have yet to answer, so planning must wait.
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };
-        if (status.State != ResourceState.Stopped && !IsStorageFenced(resource.Definition))
-            return status with { MayBeFenced = Storage == StorageAccess.Unclear };
+
+        // An active resource keeps its real state unless all of its paths to the storage are known to be cut.
+        var mayStillWrite = status.State != ResourceState.Stopped && !IsStorageFenced(resource.Definition);
+        if (mayStillWrite) return status with { MayBeFenced = Storage == StorageAccess.Unclear };
         Invariant.That(Storage != StorageAccess.Open);
         const string reason = "has no access to its storage";
         return new ResourceStatus(ResourceState.Stopped, FailCount: 0, ResourceBan.Here, status.ActionId, reason);
@@ -405,10 +440,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (!IsStoppedOnDeletion(orphan) || FindByNumber(orphan.Number) is null) state = ResourceState.Stopped;
         else if (orphan.Successor?.Predecessor == orphan) state = ResourceState.Unknown;
         else state = BuildStatus(orphan, view).State;
+        var fencesOnFailedStop = orphan.Definition.OnFail.Stop != OnFail.Block;
         return new OrphanStatus(
             orphan.Definition.Id, ResourceStatus.TruncateReason(orphan.AppliedDefinition.Agent), state,
-            orphan.FailureReason,
-            orphan.Definition.OnFail.Stop != OnFail.Block, orphan.OrphanDependencies);
+            orphan.FailureReason, fencesOnFailedStop, orphan.OrphanDependencies);
     }
 
     /// <summary>Sends the list of orphans that are not stopped, and returns their number.</summary>
@@ -440,6 +475,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
             {
                 var status = new NamedStatus(this[first + i].Definition.Id, BuildStatus(this[first + i], View.Id));
                 if (status == statuses[i]) continue;
+                // Copy before the first change, because an earlier message may still hold the last array.
                 if (statuses == _lastStatuses) statuses = [.. _lastStatuses];
                 statuses[i] = status;
             }

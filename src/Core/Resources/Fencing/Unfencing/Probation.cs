@@ -12,13 +12,27 @@ namespace Ocf.Resources;
 /// it neither joins nor unfences itself until it has been healthy for a time that doubles with each relapse, or until
 /// the <c>fence-loop-window</c> has passed.
 /// </summary>
-/// <remarks>Safety does not depend on this: to the others, the node appears to be behind a broken link.</remarks>
+/// <remarks>
+/// The state is a <see cref="ProbationRecord"/>, which goes through these stages:
+/// <list type="number">
+/// <item>Empty: nothing has happened.</item>
+/// <item>Suspicion: the node has lost contact over a bad link and may be fenced, so it stores the peers concerned. The
+/// suspicion is dropped if the node still has quorum a minute later.</item>
+/// <item>In force: the node finds that it was reset, or that its storage is cut. It counts a relapse, and ignores
+/// those peers.</item>
+/// <item>Over: only the count of relapses remains, until the window has passed.</item>
+/// </list>
+/// Safety does not depend on this: to the others, the node appears to be behind a broken link.
+/// </remarks>
 internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 {
     /// <summary>The observation period in tokens: fifty heartbeats, which is enough to reveal a lossy link.</summary>
     private const int ObservationPeriodInTokens = 10;
 
     private const int MaxDoublings = 10;
+
+    /// <summary>From this many relapses on, a node whose watchdog has no poison pill also withholds its vote.</summary>
+    private const int RelapsesToWithholdVote = 2;
 
     private static readonly FindingKind OnProbationFinding = new(
         "on-probation",
@@ -76,6 +90,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
     private bool HasWatchdogWithoutPill => configuration.FindWatchdog(self) is { IsPoisonPill: false };
 
+    /// <summary>The peers whose heartbeats arrive, including those that have only just been heard again.</summary>
     private NodeSet AudiblePeers =>
         _connectivity is null ? NodeSet.Empty : _connectivity.Hears | _connectivity.Returning;
 
@@ -145,12 +160,21 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         _changedAt = now;
         _persistedRecord = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? EmptyRecord;
         _record = _persistedRecord;
+        // The machine has rebooted since the record was written, presumably because its watchdog fired.
         var wasReset = _record.Boot != _boot && configuration.FindWatchdog(self) is not null;
         var wasFencedWhileDegraded = !_record.Peers.IsEmpty && (_record.IsInForce || wasReset);
-        if (IsApplicable && wasFencedWhileDegraded) StartProbation(now, effects);
-        // A reset for another cause also counts as a relapse, for example for a cut link that left the node with a
-        // lossy peer (a-cut-link-beside-a-lossy-node-resets-no-node-a-third-time).
-        else if (wasReset && _record is { Boot: not "", Relapses: 0 }) _record = _record with { Relapses = 1 };
+        var isFirstRecordedReset = wasReset && _record is { Boot: not "", Relapses: 0 };
+        if (IsApplicable && wasFencedWhileDegraded)
+        {
+            StartProbation(now, effects);
+        }
+        else if (isFirstRecordedReset)
+        {
+            // A reset for another cause starts no probation, but counts as a relapse. For example, a cut link may have
+            // left the node with only a lossy peer (a-cut-link-beside-a-lossy-node-resets-no-node-a-third-time).
+            _record = _record with { Relapses = 1 };
+        }
+
         if (_record != EmptyRecord) SetTimer(effects);
     }
 
@@ -163,15 +187,21 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         var audibleMembers = AudiblePeers & configuration.MemberNodes;
         var badPeers = NodeSet.Empty;
         if (_connectivity is { } connectivity)
-            badPeers = connectivity.Said[self.Index].HasSlowProcessor
+        {
+            // A slow processor makes every link of this node bad.
+            var ownReport = connectivity.Said[self.Index];
+            badPeers = ownReport.HasSlowProcessor
                 ? audibleMembers
-                : connectivity.BadLinksOf(self, audibleMembers, audibleMembers);
+                : connectivity.BadLinksOf(self, peers: audibleMembers, witnesses: audibleMembers);
+        }
+
         if (!badPeers.IsEmpty) _badLinks = (GetRecentPeers(_badLinks, now) | badPeers, now);
         if (!audibleMembers.IsEmpty) _lastHeardAt = now;
 
-        // Ignore bad links to peers outside the quorum, which may be the faulty end
-        // (a-probation-ends-beside-another-lossy-node).
         if (!_record.IsInForce) return;
+
+        // If any peers are serving, only the links to them count. A peer outside their quorum may itself be the faulty
+        // end of the link (a-probation-ends-beside-another-lossy-node).
         var relevantPeers = _record.Peers & (ServingPeers.IsEmpty ? audibleMembers : ServingPeers);
         if (audibleMembers.IsEmpty || badPeers.Overlaps(relevantPeers)) _healthySince = now;
     }
@@ -195,24 +225,34 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     {
         var hasLostContactOverBadLink = GetRecentPeers(_badLinks, now).Overlaps(GetRecentPeers(_lostContacts, now));
         var isSuspect = hasLostContactOverBadLink || IsFencedAndKeptOut(now, storage);
+        // Without quorum the watchdog gets no lease and fires, even if no link was bad.
         var mayBeReset = _record == EmptyRecord && _quorumDecision is { Quorate: false }
             && !GetRecentPeers(_lostContacts, now).IsEmpty
             && HasWatchdogWithoutPill;
         var mayBeFenced = isSuspect || mayBeReset;
-        if (mayBeFenced && _quorumDecision?.View.Level >= FeatureLevel.Admission && IsApplicable)
+        var isRecordSupported = _quorumDecision is { View.Level: >= FeatureLevel.Admission };
+        if (mayBeFenced && isRecordSupported && IsApplicable)
         {
-            _record =
-                _record with { Boot = _boot, Peers = isSuspect ? _record.Peers | _badLinks.Peers : _record.Peers };
+            var peers = isSuspect ? _record.Peers | _badLinks.Peers : _record.Peers;
+            _record = _record with { Boot = _boot, Peers = peers };
             _changedAt = now;
         }
 
-        // Clear a record that has expired, start the probation if the fencing has happened, or drop the suspicion if
-        // this node still has quorum well after the loss.
-        if (_record == EmptyRecord) return;
-        if (!IsApplicable || now - _changedAt >= FenceLoopWindow) _record = EmptyRecord;
-        else if (storage == StorageAccess.Cut && !_record.Peers.IsEmpty) StartProbation(now, effects);
-        else if (_quorumDecision is { Quorate: true } && now - _changedAt >= SuspicionTimeout)
-            _record = _record.Relapses == 0 ? EmptyRecord : _record with { Peers = NodeSet.Empty };
+        if (_record != EmptyRecord) ResolveSuspicion(now, storage, effects);
+    }
+
+    /// <summary>
+    /// Clears a record that has expired, starts the probation if the expected fencing has happened, or drops the
+    /// suspicion if this node still has quorum well after the loss of contact.
+    /// </summary>
+    private void ResolveSuspicion(Instant now, StorageAccess storage, Effects effects)
+    {
+        var recordAge = now - _changedAt;
+        var wasFencedOverBadLinks = storage == StorageAccess.Cut && !_record.Peers.IsEmpty;
+        var wasSpared = _quorumDecision is { Quorate: true } && recordAge >= SuspicionTimeout;
+        if (!IsApplicable || recordAge >= FenceLoopWindow) _record = EmptyRecord;
+        else if (wasFencedOverBadLinks) StartProbation(now, effects);
+        else if (wasSpared) _record = _record.Relapses == 0 ? EmptyRecord : _record with { Peers = NodeSet.Empty };
     }
 
     /// <summary>
@@ -239,9 +279,10 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         // Ignore no peers if this node may act alone, because it would fence them.
         if (Authority.MayStartAlone(configuration)) return;
 
-        // A quorum over a bad link arms the watchdogs of all its members, and the next break resets them
-        // (a-degraded-link-resets-no-node-a-third-time).
-        var mayVote = _record.Relapses < 2 || !HasWatchdogWithoutPill;
+        // Normally this node ignores only peers that have quorum, because the others may need its vote. But a quorum
+        // over a bad link arms the watchdogs of all its members, and the next break resets them all. So after repeated
+        // relapses it also ignores peers without quorum (a-degraded-link-resets-no-node-a-third-time).
+        var mayVote = _record.Relapses < RelapsesToWithholdVote || !HasWatchdogWithoutPill;
         effects.Raise(new PeersIgnored(_record.Peers, OnlyWithQuorum: mayVote));
     }
 

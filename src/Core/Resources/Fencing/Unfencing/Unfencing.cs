@@ -12,10 +12,17 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// The other nodes consider an incarnation ended once they have fenced it, so an incarnation that has lost the storage
-/// never uses it again. Each device starts as Asked, and its answer makes it Open or Cut. If it is Cut, the node waits
-/// until nothing uses the storage, waits for quorum, turns the device on, and restarts as a new incarnation. The node
-/// checks the devices again in each view, because it may have been fenced while it was away, and periodically, because
-/// a device may act late. A network, or the path of a single resource, is restored in the same way.
+/// never uses it again. Each device is first checked (its access is <c>Asked</c>). The answer makes it <c>Open</c> or
+/// <c>Cut</c>, and a failed check makes it <c>Unclear</c>. If it is cut, the node:
+/// <list type="number">
+/// <item>waits until nothing here uses the storage;</item>
+/// <item>waits for quorum, at most for <c>JoinTimeout</c>;</item>
+/// <item>turns the device on;</item>
+/// <item>announces its restart, so that its peers do not fence it for disappearing;</item>
+/// <item>restarts as a new incarnation, which may use the storage.</item>
+/// </list>
+/// The node checks the devices again in each view, because it may have been fenced while it was away, and periodically,
+/// because a device may act late. A network, or the path of a single resource, is restored in the same way.
 /// <para>
 /// This folder handles the return of a fenced node. <c>Unfencing</c> restores its access to storage, and
 /// <c>AwaitedRestarts</c> keeps its peers from fencing it for the restart that this takes. <c>Probation</c> delays the
@@ -59,6 +66,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     // The fence agents that need unfencing, according to the peers.
     private readonly SortedSet<string> _agentsReportedByPeers = new(StringComparer.Ordinal);
     private View? _view;
+
+    // When the last view was installed in which this node may have joined or rejoined others; null before the first.
     private Instant? _joinedAt;
     private ClusterConfiguration _configuration;
 
@@ -71,8 +80,12 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     // Whether everything that used the storage here has stopped.
     private bool _isStorageUnused;
+
+    // Whether this incarnation has ever been in a view that may manage resources, which normally means a quorate one.
     private bool _hasJoined;
     private bool _isQuorate;
+
+    // Whether the wait for quorum before the unfencing has timed out.
     private bool _isJoinOverdue;
     private int _protocolLevelAtStart;
     private long _lastCallId;
@@ -121,14 +134,15 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     private bool MayManageResources => Authority.MayManage(_isQuorate, _configuration);
 
     /// <summary>
-    /// Whether the node may unfence itself and restart, which normally needs quorum. A node outside the quorum may
-    /// still be the target of an attempt, which fails and is repeated if it finds a path open again
-    /// (a-node-does-not-unfence-itself-while-it-is-being-fenced). Also, only a member can announce its restart. The
-    /// wait is bounded, because the node may need the fenced network to join, or be the last of a pair. At a protocol
-    /// level without announcements, it is better to restart before joining.
+    /// Whether the node may unfence itself and restart, which normally needs quorum, for two reasons. A node outside
+    /// the quorum may still be the target of a fence attempt, and that attempt fails and is repeated if it finds a path
+    /// open again (a-node-does-not-unfence-itself-while-it-is-being-fenced). Also, only a member can announce its
+    /// restart. The wait is bounded, because the node may need the fenced network to join, or be the last of a pair. At
+    /// a protocol level without announcements, it is better to restart before joining.
     /// </summary>
-    private bool MayRestart =>
-        _isQuorate || _isJoinOverdue || (_view?.Level ?? _protocolLevelAtStart) < FeatureLevel.StorageRestarts;
+    private bool MayRestart => _isQuorate || _isJoinOverdue || ProtocolLevel < FeatureLevel.StorageRestarts;
+
+    private int ProtocolLevel => _view?.Level ?? _protocolLevelAtStart;
 
     private bool MayUnfence => _isStorageUnused && MayRestart && !_probation.DelaysUnfencing;
 
@@ -140,8 +154,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         _view is { Level: >= FeatureLevel.Admission } view && !_acknowledgedBy.Contains(view.Nodes - _self);
 
     /// <summary>
-    /// The time between announcing a restart and restarting. It allows for the link's retransmission after twice
-    /// <c>join</c>.
+    /// The time between announcing a restart and restarting. The link retransmits a lost announcement after twice the
+    /// <c>join</c> interval, and four intervals leave time for that.
     /// </summary>
     private TimeSpan RestartDelay => new(Math.Max(MinRestartDelay.Ticks, 4 * _configuration.Timing.Join.Ticks));
 
@@ -265,6 +279,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     {
         if (MayHaveJoined(view)) _joinedAt = now;
         foreach (var device in _configuration.Fencing)
+            // At an older protocol level peers cannot announce their restarts, so those are inferred from the views.
             if (device.LeavesPower && _view is not null)
                 _awaitedRestarts.AssumeRestartsAnnounced(device.Targets - _self, _view, view, effects);
         _view = view;
@@ -304,12 +319,14 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     private void RestartIfAgentNeedsUnfencing(Effects effects)
     {
         if (_restartEvent is not null || _view is null || _agentsReportedByPeers.Count == 0) return;
+        // This node takes the device for a power switch, so it has never unfenced itself there.
         var misjudgedDevice = _configuration.Fencing
             .FirstOrDefault(
                 device => AgentScopes.IsAssumedPowerSwitch(device) && _agentsReportedByPeers.Contains(device.Agent));
         if (misjudgedDevice is null) return;
-        // Restart without delay: the peer will next report that it is fenced, although without a reservation it can
-        // still write. This node must neither request nor begin a start based on that report
+        // Announce the restart, but do not wait for acknowledgements. The peer that has identified the agent will next
+        // report itself as fenced, although it can still write as long as the disk has no reservation (a SCSI lock
+        // that admits only registered nodes). This node must neither request nor begin a start based on that report
         // (an-unregistered-node-takes-nothing-over).
         TryAnnounceRestart(effects);
         _restartEvent = new UnfencingLearned(misjudgedDevice.Agent);
@@ -343,6 +360,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         AwaitQuorum(effects);
     }
 
+    /// <summary>Starts the bounded wait for quorum that precedes the unfencing.</summary>
     private void AwaitQuorum(Effects effects)
     {
         _isJoinOverdue = false;
@@ -368,10 +386,12 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         switch (deviceState.LastAction, reply.Outcome)
         {
             case (PowerAction.On, PowerOutcome.On):
+                // The unfencing has succeeded.
                 _restartDeadline = now + JoinTimeout;
                 OnUnfenced(effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off) when previousAccess == StorageAccess.Open:
+                // This incarnation was fenced after it had access. The next one finds the device cut, and unfences.
                 _restartEvent = new StorageLifeOver("has lost its storage");
                 AnnounceAndRestart(_restartEvent, effects);
                 return;
@@ -382,6 +402,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
                 deviceState.Access = StorageAccess.Open;
                 break;
             default:
+                // The call has failed, or a device that was cut now reports access. A cut device stays cut.
                 if (previousAccess == StorageAccess.Asked) deviceState.Access = StorageAccess.Unclear;
                 break;
         }
@@ -408,7 +429,11 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     /// again.
     /// </summary>
     private bool MayHaveJoined(View next) =>
-        _view is not { } last || next.Id.Epoch != last.Id.Epoch + 1 || !last.Nodes.Contains(next.Nodes);
+        _view is not { } last || HasMissedView(last, next) || HasNewNodes(last, next);
+
+    private static bool HasMissedView(View last, View next) => next.Id.Epoch != last.Id.Epoch + 1;
+
+    private static bool HasNewNodes(View last, View next) => !last.Nodes.Contains(next.Nodes);
 
     /// <summary>
     /// Restarts after the unfencing, or first waits for quorum if the node lost it while the device was working.
@@ -459,10 +484,11 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         foreach (var deviceState in _devices)
             if (deviceState.Access > access)
                 access = deviceState.Access;
-        // Report Asked while any device has yet to answer. Otherwise a resource behind it would be reported as running,
-        // beside its successor.
+        // Report Asked while any device has yet to answer, even if another is cut. The silent device may have fenced a
+        // resource here, which would otherwise be reported as running beside its replacement on another node.
         if (_devices.Exists(static deviceState => deviceState.Access == StorageAccess.Asked))
             access = StorageAccess.Asked;
+        // An open device does not count until it has answered again after the join (see RecheckDevices).
         if (access == StorageAccess.Open && _devices.Exists(static deviceState => deviceState.IsAnswerAwaited))
             access = StorageAccess.Asked;
         FencingDevice[] cutBy = access == StorageAccess.Cut
@@ -494,6 +520,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
         public PowerAction LastAction { get; set; }
 
+        /// <summary>The reason in the device's last reply; empty if there was none.</summary>
         public string Problem { get; set; } = "";
     }
 }

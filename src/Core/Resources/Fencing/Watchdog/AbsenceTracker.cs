@@ -12,12 +12,19 @@ namespace Ocf.Resources;
 /// (restarts-of-another-node-do-not-hold-up-a-watchdog).
 /// </summary>
 /// <remarks>
-/// A member counts only for itself, because the others may have been in a view with the node meanwhile. Time is counted
-/// in periods, so that a briefly wrong clock does not shorten the wait. With electorates, a quorum need not overlap
-/// every earlier one, so a long absence from these members proves nothing. In that case the count begins once all
-/// members of a quorate view have installed it, which ends all older leases. That count is valid for the whole cluster,
-/// and continues as long as quorate views follow each other directly
-/// (a-long-absence-does-not-shorten-the-wait-for-a-watchdog).
+/// The counts work in one of two ways, depending on whether the view has electorates (stored quorum rules, such as a
+/// witness or zones).
+/// <para>
+/// Without electorates, there is one count for each member. A member can vouch only for itself, because the others may
+/// have been in a view with the lost node meanwhile.
+/// </para>
+/// <para>
+/// With electorates, a quorum need not overlap every earlier one, so a long absence from these members proves nothing.
+/// There is then a single count for the whole cluster, which each member keeps under its own index. It begins once all
+/// members of a quorate view have installed that view, which ends all older leases. It continues as long as quorate
+/// views follow each other directly (a-long-absence-does-not-shorten-the-wait-for-a-watchdog).
+/// </para>
+/// <para>Time is counted in timer periods, so that a briefly wrong clock does not shorten the wait.</para>
 /// </remarks>
 internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configuration)
 {
@@ -40,10 +47,11 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
     public void OnView(View view, NodeSet knownOff, Effects effects)
     {
         if (view.Id == _view?.Id || view.Level < FeatureLevel.AbsenceReports || view.Remotes.Contains(self)) return;
-        // Restart the counts when the votes change: the node may have got a lease since they began, from a majority
-        // that does not overlap one by the new votes.
+        // Restart the counts when the votes change (Votes is their hash). Since the counts began, the node may have got
+        // a lease from a majority of the old votes, and such a majority need not overlap a majority of the new ones.
         if (view.Votes != _view?.Votes) _absences.Clear();
-        // With electorates, also restart them unless this view directly follows a quorate one.
+        // With electorates, also restart them unless this view directly follows a quorate one. After is the packed id
+        // of the view that precedes this one.
         var followsQuorateView = _view?.Id == _lastQuorateView && view.After == _lastQuorateView.Packed;
         if (view.Electorates is not null && !followsQuorateView)
             foreach (var absence in _absences)
@@ -54,6 +62,7 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
 
         _view = view;
         var lost = configuration.AllNodes - view.Nodes - knownOff;
+        // Drop the counts of nodes that are back or known off, and of those for which a newer incarnation is known.
         _absences.RemoveAll(each => !lost.Contains(each.Node) || each.Incarnation != view.LastLifeOf(each.Node));
         foreach (var node in lost)
             if (FindAbsence(node) is null && configuration.FindWatchdog(node) is { } device)
@@ -108,6 +117,7 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
             }
             else if (counted > absence.TimeWithoutLease[self.Index])
             {
+                // With electorates any member's count is valid for the whole cluster, so adopt the longest.
                 absence.IsCounting = true;
                 absence.TimeWithoutLease[self.Index] = counted;
             }
@@ -158,16 +168,20 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
 
         // Find the members that may have granted a lease within the timeout. They must not be enough for a lease.
         var mayHaveGranted = configuration.MemberNodes;
-        mayHaveGranted -= (absence.Reporters + self).Where(member => absence.TimeWithoutLease[member.Index] >= timeout);
+        var withoutRecentGrant =
+            (absence.Reporters + self).Where(member => absence.TimeWithoutLease[member.Index] >= timeout);
+        mayHaveGranted -= withoutRecentGrant;
         var votes = new Votes(configuration.Nodes);
         var isNeverReconfigured = configuration.Agreed.Number == 0;
         if (isNeverReconfigured) return !votes.IsMajority(mayHaveGranted);
-        // The lost node may count its lease by the previous or the next votes. Half of the current votes need not block
-        // a majority of those.
-        if (_view?.Votes != VoteChange.HashOf(configuration)) return false;
-        return PairRules.HalfHasQuorum(configuration)
-            ? !votes.IsMajority(mayHaveGranted)
-            : votes.IsMajority(configuration.MemberNodes - mayHaveGranted);
+
+        var doesViewUseConfiguredVotes = _view?.Votes == VoteChange.HashOf(configuration);
+        if (!doesViewUseConfiguredVotes) return false;
+        if (PairRules.HalfHasQuorum(configuration)) return !votes.IsMajority(mayHaveGranted);
+
+        // After a reconfiguration, the lost node may count its grants by the previous or the next votes. Exactly half
+        // of the current votes need not block a majority of those, so a true majority must have stopped granting.
+        return votes.IsMajority(configuration.MemberNodes - mayHaveGranted);
     }
 
     private Absence? FindAbsence(NodeId node) => _absences.Find(each => each.Node == node);
@@ -175,6 +189,7 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
     private void SendReport(Absence absence, Effects effects)
     {
         Invariant.That(_view is not null && !_view.Contains(absence.Node));
+        // A new pill has a negative age, because ages are backdated to the start of the period.
         var pillAge = absence.PillAge is { Ticks: > 0 } age ? age : TimeSpan.Zero;
         effects.Send(
             _view.Nodes - _view.Remotes - self,
@@ -211,6 +226,7 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         /// </summary>
         public TimeSpan BackdateToPeriodStart(TimeSpan duration) => duration - WatchdogTimes.Of(Device).Period;
 
+        /// <summary>Records an age that was measured now, unless a greater one is known.</summary>
         public void RecordPillAge(TimeSpan age)
         {
             if (PillAge is null || PillAge < BackdateToPeriodStart(age)) PillAge = BackdateToPeriodStart(age);

@@ -18,13 +18,15 @@ namespace Ocf.Resources;
 /// <param name="device">Null if the configuration has no watchdog; an earlier configuration may have had one.</param>
 internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 {
-    // The watchdog that the configuration asks for.
+    // The watchdog that the configuration asks for, in the form in which it is stored once armed: the boot id, the
+    // Terms (the timeout and whether it has a poison pill), and the paths of the device file and the pill disk.
     private ArmedBoot _configured = ArmedBoot.Create(boot: "", device);
 
     // The stored record of the watchdog that was last armed in this boot; null if there is none.
     private ArmedBoot? _lastArmed;
 
-    // The settings that were reported as armed. Null before any report, and the default value after a reported failure.
+    // The settings that were last reported in WatchdogOpened. Null before any report. After a reported failure it is
+    // default(WatchdogTerms), which means "no watchdog".
     private WatchdogTerms? _reportedTerms;
 
     // While fencing is disarmed: why the watchdog may still run (null once it has stopped), and whether a stop is
@@ -37,6 +39,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 
     // Call ids are negative, so that they differ from those for the shared disk.
     private long _lastCallId;
+
+    // The last call to the configured device. A stop sent by RequestStop is not awaited.
     private long _awaitedCallId;
 
     /// <summary>Whether an earlier incarnation has armed the watchdog since the machine booted.</summary>
@@ -94,9 +98,18 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     {
         Invariant.That(device is not null);
         if (IsResetting) return;
-        if (IsOpen || !IsInherited) Reset(effects);
-        // A detach may have stopped the watchdog, so reset explicitly if it has not fired by then.
-        else effects.After(new TimeSpan(device.Timeout.Ticks / 2), new ResetOverdue());
+        var isInheritedAndUntouched = IsInherited && !IsOpen;
+        if (isInheritedAndUntouched)
+        {
+            // The watchdog should fire within a quarter of the timeout. But a detach may have stopped it, so reset
+            // explicitly if the node is still running after half of the timeout.
+            effects.After(new TimeSpan(device.Timeout.Ticks / 2), new ResetOverdue());
+        }
+        else
+        {
+            Reset(effects);
+        }
+
         IsResetting = true;
     }
 
@@ -104,7 +117,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     public void Stop(Effects effects)
     {
         if (IsResetting) return;
-        // Do not stop a device that was never armed: with 'nowayout' that would start it, and reset the machine.
+        // Do not stop a device that was never armed. A stop opens the device, which starts it, and a driver with
+        // 'nowayout' cannot be stopped again, so it would reset the machine.
         if (device is not null && (IsOpen || IsInherited)) CallDevice(PowerAction.On, effects);
         StopPreviousWatchdog(effects);
     }
@@ -112,7 +126,9 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>Stops a watchdog that the configuration no longer has. No other node may rely on it any more.</summary>
     public void StopPreviousWatchdog(Effects effects)
     {
-        if (_lastArmed is not { } previous || (device is not null && previous.File == _configured.File)) return;
+        if (_lastArmed is not { } previous) return;
+        var isStillConfigured = device is not null && previous.File == _configured.File;
+        if (isStillConfigured) return;
         RequestStop(previous, effects);
         _lastArmed = null;
         if (device is null) effects.Delete(new RecordRange(ArmedBoot.Wire.Tag, First: 0, Last: 0));
@@ -132,6 +148,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         effects.After(new WatchdogTimes(previous.Terms.Timeout).Period, new DisarmDue());
     }
 
+    /// <summary>Handles the reply to a stop that <see cref="KeepStopped"/> has requested.</summary>
     public void OnStopped(PowerReply reply)
     {
         _isStopping = false;
@@ -150,9 +167,9 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         var isFed = reply.Outcome == PowerOutcome.On;
         Problem = isFed ? "" : reply.Reason;
         if (IsResetting || IsStillOpening(now, reply)) return false;
-        // Report a failure only if the watchdog was never armed, because an armed one keeps running when a later call
-        // fails.
-        var mustReport = isFed ? _reportedTerms != _configured.Terms : _reportedTerms is null;
+        // Report the first successful feed. Report a failure only if nothing was reported yet, because an armed
+        // watchdog keeps running when a later call fails.
+        var mustReport = isFed ? !IsArmed : _reportedTerms is null;
         if (mustReport)
         {
             var armed = isFed ? _configured.Terms : default;
@@ -161,7 +178,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         }
 
         if (!isFed) return false;
-        if (_lastArmed == _configured || protocolLevel < FeatureLevel.ArmedWatchdogs) return true;
+        var mustStore = _lastArmed != _configured && protocolLevel >= FeatureLevel.ArmedWatchdogs;
+        if (!mustStore) return true;
         StopPreviousWatchdog(effects);
         _lastArmed = _configured;
         effects.Write(_lastArmed);
@@ -171,8 +189,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>
     /// Whether a busy driver should be given more time. A slow driver has not failed, and reporting a failure would
     /// leave the node unfenceable if it is lost meanwhile (a-node-that-is-lost-as-its-watchdog-opens-is-fenced).
-    /// Without a report the node counts as armed, so it waits for the driver no longer than the watchdog would wait for
-    /// a feed.
+    /// Until a failure is reported, the other nodes assume that the watchdog is armed. So the driver gets no more time
+    /// than an armed watchdog would take to fire.
     /// </summary>
     private bool IsStillOpening(Instant now, PowerReply reply)
     {

@@ -16,6 +16,12 @@ namespace Ocf.Resources;
 /// The watchdog is fed in response to replies, never by a timer, and it is running before the first request is sent. So
 /// if a reply is too late, the node has already been reset, regardless of its own clock.
 /// <para>
+/// Each period has these steps: <c>StartLeaseRequest</c> sends a numbered <c>LeaseAsked</c>; the members answer with
+/// <c>LeaseGranted</c>; a write quorum of grants leads to one feed; and when the device confirms that feed, the node
+/// holds the lease, which lets resources start. A watchdog is "inherited" if an earlier incarnation armed it in this
+/// boot. A "spare lease" is one more grant, kept in reserve for feeding the watchdog while a witness decides a view.
+/// </para>
+/// <para>
 /// This folder lets a node fence itself with a watchdog. <c>SelfFencing</c> obtains the leases, <c>OwnWatchdog</c>
 /// controls the device, and <c>SharedPoisonPill</c> reads the node's slot on a shared disk. On the other nodes,
 /// <c>AbsenceTracker</c> measures how long a lost node has had no lease. <c>WatchdogTimes</c> has the timing for both
@@ -25,6 +31,7 @@ namespace Ocf.Resources;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
 {
+    /// <summary>How often in one period a lease request is repeated, until enough nodes have granted it.</summary>
     private const int RequestsPerPeriod = 16;
 
     /// <summary><c>ocf fence disarm</c> ends when each member reports this.</summary>
@@ -54,12 +61,16 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     private readonly FencingDevice? _watchdogConfiguration;
     private readonly OwnWatchdog _ownWatchdog;
     private readonly SpareLease _spareLease;
+
+    // Reads this node's slot on the shared disk; null if the watchdog has no poison pill.
     private readonly SharedPoisonPill? _pill;
     private ClusterConfiguration _configuration;
     private QuorumDecided? _quorumDecision;
 
-    // The configured votes with their hash. They count the grants if the view has no quorum rules of its own.
-    private (ulong Hash, Votes Of) _votes;
+    // The configured votes and their hash. The grants are counted by these votes if _quorum is null.
+    private (ulong Hash, Votes Tally) _votes;
+
+    // The quorum rules of the current view; null if only the plain majority or 'two-node' applies.
     private ViewQuorum? _quorum;
     private SelfFencingChanged? _lastReadiness;
     private ulong _incarnation;
@@ -118,8 +129,10 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             if (_configuration.Properties.IsFencingDisarmed)
                 yield return _ownWatchdog.WhyNotStopped is { } why ? StillArmedFinding.Of(why) : DisarmedFinding.Of();
             else if (_ownWatchdog.Problem != "") yield return WatchdogUnusableFinding.Of(_ownWatchdog.Problem);
-            if (_pill is not { Problem: not "" and var problem } || _watchdogConfiguration is not { Id: var device })
-                yield break;
+            if (_pill is null || _watchdogConfiguration is null) yield break;
+            var problem = _pill.Problem;
+            if (problem == "") yield break;
+            var device = _watchdogConfiguration.Id;
             yield return PillUnreadableFinding.About(device, problem);
             if (LacksPillRegistration) yield return NotRegisteredFinding.About(device);
         }
@@ -229,8 +242,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     private void OnDeparting(Departing departing, Effects effects)
     {
         _hasLeft = true;
-        // A node without a configured watchdog may detach even if no majority knows of it, so an inherited one keeps
-        // running.
+        // A node without a configured watchdog may detach even if no majority knows of the detach. The others may then
+        // still rely on a watchdog that an earlier incarnation armed, so that one must keep running.
         var keepsRunning = departing.KeepsWatchdog || (departing.Detaches && _watchdogConfiguration is null);
         if (!keepsRunning) _ownWatchdog.Stop(effects);
     }
@@ -254,6 +267,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         if (verdict is not { } mayKeepRunning || !_isRequestingLeases) return;
         if (mayKeepRunning) FeedOncePerRequest(effects);
         else _ownWatchdog.LetExpire(effects);
+        // The disk is trusted from now on, so read again at once: that read registers this incarnation.
         if (_pill.HasJustRecognisedDisk) ReadPillSlot(_pill, effects);
     }
 
@@ -303,11 +317,12 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        var isNew = decided.View.Id != _quorumDecision?.View.Id || decided.Quorate != _quorumDecision.Quorate;
+        var hasViewOrQuorumChanged =
+            decided.View.Id != _quorumDecision?.View.Id || decided.Quorate != _quorumDecision.Quorate;
         Invariant.That(decided.View.Contains(_self));
         _quorumDecision = decided;
         _quorum = ViewQuorum.ForView(decided.View, _configuration);
-        if (!isNew || _hasLeft) return;
+        if (!hasViewOrQuorumChanged || _hasLeft) return;
         if (_watchdogConfiguration is null)
         {
             // Stop a watchdog that an earlier incarnation left running, once no node can rely on it.
@@ -324,6 +339,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         }
 
         _pill?.OnView(decided.View, IsKnownToLaterQuorums(decided), effects);
+        // Opening the device feeds it. So leave an inherited watchdog alone while another node may still be waiting
+        // for it to reset the earlier incarnation.
         if (!_ownWatchdog.IsInherited || IsKnownToLaterQuorums(decided))
         {
             _pill?.TrustDisk();
@@ -339,9 +356,13 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     /// watchdog that an earlier incarnation armed. Half of a pair with wait-for-all qualifies, because it has quorum
     /// only when it has met its peer, or knows that the peer is off.
     /// </summary>
-    private bool IsKnownToLaterQuorums(QuorumDecided decided) => decided is { Quorate: true, View: var view }
-        && (IsWriteQuorum(view.Nodes - view.Remotes, view)
-            || (_configuration.Quorum.Waits && !view.Remotes.Contains(_self)));
+    private bool IsKnownToLaterQuorums(QuorumDecided decided)
+    {
+        if (decided is not { Quorate: true, View: var view }) return false;
+        if (IsWriteQuorum(view.Nodes - view.Remotes, view)) return true;
+        var waitsForAll = _configuration.Quorum.Waits;
+        return waitsForAll && !view.Remotes.Contains(_self);
+    }
 
     /// <summary>Begins a new lease request, and reads the poison-pill slot if this node has one.</summary>
     private void StartLeaseRequest(Effects effects)
@@ -387,10 +408,12 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     {
         if (_quorum is not null) return _quorum.IsWriteQuorum(grantors);
         if (view.Votes != _votes.Hash) _votes = GetVotesWithHash(_configuration);
+
+        // A view carries only the hash of its votes, or zero if it has none.
+        var areVotesKnown = view.Votes == 0 || view.Votes == _votes.Hash;
+        if (areVotesKnown) return _votes.Tally.IsMajority(grantors);
         var members = view.Nodes - view.Remotes;
-        return view.Votes == 0 || view.Votes == _votes.Hash
-            ? _votes.Of.IsMajority(grantors)
-            : members.Count > 1 && grantors.Contains(members);
+        return members.Count > 1 && grantors.Contains(members);
     }
 
     private static (ulong, Votes) GetVotesWithHash(ClusterConfiguration cluster) =>

@@ -11,21 +11,32 @@ namespace Ocf.Resources;
 /// so a pill never needs to be cleared.
 /// </summary>
 /// <remarks>
-/// In a reply, <c>Life</c> is the incarnation that the pill names, <c>Reader</c> is the incarnation that has registered
-/// on the disk, and the outcome <c>On</c> means that the read succeeded.
+/// The slot holds two numbers, which each read returns. <c>Life</c> is the incarnation that the pill names, or zero if
+/// there is no pill. <c>Reader</c> is the last incarnation of this node that has registered, that is, has written its
+/// own number there. The outcome <c>On</c> means that the read succeeded.
+/// <para>
+/// Finding no pill keeps the node alive only if the disk is "trusted": known to be the one on which the others would
+/// write a pill. After a reboot with unchanged settings it is trusted at once. After a restart of the daemon it is
+/// trusted when it shows a registration from this boot, or when <see cref="TrustDisk"/> is called.
+/// </para>
 /// </remarks>
 internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
 {
     private ulong _incarnation;
+
+    // The record of this boot and its first incarnation, until OnView has stored it; otherwise null.
     private WatchedBoot? _unwrittenBootRecord;
 
-    // A pill applies if it names this incarnation or a later one. Zero if the start of the boot is unknown.
+    // The first incarnation since the machine booted. A pill applies if it names that incarnation or a later one.
+    // Zero if the start of the boot is unknown, so that every pill applies.
     private ulong _firstIncarnationOfBoot;
     private long _lastCallId;
 
     // Whether the disk is known to be the one to which the others would write a pill. Only then may a read feed the
     // watchdog.
     private bool _isDiskTrusted;
+
+    // Whether the running watchdog was armed with a different timeout or disk than is configured now.
     private bool _haveSettingsChanged;
 
     /// <summary>
@@ -48,6 +59,7 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// <summary>Why the disk cannot be read; empty if it can.</summary>
     public string Problem { get; private set; } = "";
 
+    /// <summary>Finds out when the current boot began, and whether the disk can be trusted at once.</summary>
     /// <param name="haveSettingsChanged">
     /// The running watchdog was armed with a different timeout or disk than is configured now.
     /// </param>
@@ -77,8 +89,9 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// resource starts here.
     /// </summary>
     /// <param name="isKnownToLaterQuorums">
-    /// Every later quorum knows this incarnation (see <see cref="TrustDisk"/>). Then no node is waiting on an earlier
-    /// pill, and a node with an empty store has not fed the watchdog yet. So such a pill no longer applies
+    /// Every later quorum knows this incarnation (see <see cref="TrustDisk"/>). This matters to a node that started
+    /// with an empty store, and so far had to obey every pill. No node is waiting for a pill on an earlier incarnation
+    /// any more, and this node has not fed the watchdog yet. So from now on it ignores such pills
     /// (an-old-pill-spares-a-node-with-a-new-disk).
     /// </param>
     public void OnView(View view, bool isKnownToLaterQuorums, Effects effects)
@@ -92,7 +105,7 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
 
     /// <summary>
     /// Whether the pill names a later incarnation than this one, which happens when the store is new and the clock has
-    /// gone back. Such a pill would end every incarnation below it
+    /// gone back. Such a pill would end every incarnation below it, so the node must restart with a higher number
     /// (an-old-pill-spares-a-node-of-a-reinstalled-cluster).
     /// </summary>
     public bool IsForLaterIncarnation(PowerReply reply) =>
@@ -104,8 +117,9 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         Invariant.That(callId > _lastCallId);
         _lastCallId = callId;
         var timeout = WatchdogTimes.Of(device).Fires;
-        // Do not register too early: the next incarnation would treat the registration as proof that this is the right
-        // disk.
+        // Do not register on a disk that is not trusted yet: the next incarnation would treat the registration as proof
+        // that this is the right disk. With changed settings that cannot happen, because OnReply then recognises no
+        // disk. The number zero registers nothing.
         var mustRegister = !IsRegistered && (_isDiskTrusted || _haveSettingsChanged);
         var incarnationToRegister = mustRegister ? _incarnation : 0;
         effects.Ask(
@@ -132,8 +146,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         Invariant.That(_firstIncarnationOfBoot <= _incarnation);
         var doesPillApply = reply.Life > 0 && reply.Life >= _firstIncarnationOfBoot;
         if (doesPillApply) return false;
-        HasJustRecognisedDisk =
-            !_isDiskTrusted && !_haveSettingsChanged && reply.Reader >= Math.Max(1, _firstIncarnationOfBoot);
+        var wasRegisteredInThisBoot = reply.Reader > 0 && reply.Reader >= _firstIncarnationOfBoot;
+        HasJustRecognisedDisk = !_isDiskTrusted && !_haveSettingsChanged && wasRegisteredInThisBoot;
         _isDiskTrusted |= HasJustRecognisedDisk;
         return _isDiskTrusted ? true : null;
     }
