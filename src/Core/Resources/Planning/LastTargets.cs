@@ -15,9 +15,14 @@ internal sealed class LastTargets(int groupCount)
     /// Whether new placements are too early to remember. After a configuration change, a group's first node is fixed
     /// only when all nodes have the change and have probed. Otherwise the quickest nodes would get all new resources.
     /// </summary>
-    public static bool AreProvisional(in Situation situation) => situation.IsRegrouping
-        && (!situation.KnowsState || situation.Table.HasAny(ResourceState.Unknown)
-            || !(situation.Members | situation.KnownOff).Contains(situation.Configuration.AllNodes));
+    public static bool AreProvisional(in Situation situation)
+    {
+        // IsRegrouping means that the nodes are applying a configuration change, or have just done so.
+        if (!situation.IsRegrouping) return false;
+        if (!situation.KnowsState || situation.Table.HasAny(ResourceState.Unknown)) return true;
+        var missingNodes = situation.Configuration.AllNodes - (situation.Members | situation.KnownOff);
+        return !missingNodes.IsEmpty;
+    }
 
     /// <summary>Carries the nodes over to the new group indexes, and forgets nodes that were removed.</summary>
     public void OnReconfigured(ClusterConfiguration previous, ClusterConfiguration next)
@@ -35,6 +40,8 @@ internal sealed class LastTargets(int groupCount)
     public void Record(in Situation situation, Plan plan)
     {
         Invariant.That(plan.Targets.Length == _nodeByGroup.Length);
+        // A placement is also provisional right after a configuration change, while nodes that were never seen still
+        // have time to show up.
         var isProvisional = AreProvisional(situation)
             || (situation.Configuration.Agreed.IsNew && !plan.AwaitedUnseen.IsEmpty);
         for (var i = 0; i < _nodeByGroup.Length; i++)

@@ -6,7 +6,10 @@ namespace Ocf.Resources;
 
 /// <summary>Why a mandatory order forbids a step for now.</summary>
 /// <param name="Other">The role that must be present first, or be gone first.</param>
-/// <param name="Nodes">Where that role may still be present. Empty if it is missing.</param>
+/// <param name="Nodes">
+/// If the step waits for that role to end: the nodes on which it may still be present. Empty if the step waits for
+/// that role to begin.
+/// </param>
 internal readonly record struct OrderWait(ResourceRole Other, NodeSet Nodes);
 
 /// <summary>
@@ -33,16 +36,17 @@ internal sealed class OrderGuard(SchedulerModel model)
     public OrderWait? FindWait(in PlannedAction step, in Situation situation)
     {
         if (model.Orders.All is []) return null;
-        // No order can name the promoted role of a clone that has lost its roles, so its demotion counts as a stop.
+        // If a configuration change has made a clone non-promotable, no order can name its promoted role any more. The
+        // demotion of such a clone is therefore checked like a stop.
         var isPromotedRole =
             step.Action is AgentAction.Promote or AgentAction.Demote && model.GroupOf(step.Resource).IsPromotable;
         var role = new ResourceRole(step.Resource, isPromotedRole);
         if (step.Action is AgentAction.Start or AgentAction.Promote)
             return FindMissingProvider(role, step.Node, situation);
         var state = situation.Table[step.Node, step.Resource].State;
-        // After a live migration the users are served by the target.
+        // A resource that has migrated away (Departed) may be stopped, because the target now serves its users.
         if (step.Action is not (AgentAction.Stop or AgentAction.Demote) || state == ResourceState.Departed) return null;
-        // A failed instance may be promoted, so its stop may be its demotion too.
+        // A failed instance may still be promoted, so its stop must wait for the users of the promoted role too.
         return FindActiveUser(role, step.Node, situation)
             ?? (state == ResourceState.Failed
                 ? FindActiveUser(role with { IsPromoted = true }, step.Node, situation)
@@ -60,6 +64,7 @@ internal sealed class OrderGuard(SchedulerModel model)
         foreach (var node in nodes)
             if (EndsRole(situation.UnderWay(role.Resource, node), role))
                 nodes -= node;
+        // A detached node has left its resources running, so the states that it last reported still count.
         foreach (var node in situation.AbsentDetached)
         {
             var lastState = situation.Detached.StateOf(node, situation.Configuration.Resources[role.Resource].Id);
@@ -83,12 +88,14 @@ internal sealed class OrderGuard(SchedulerModel model)
             : status.State != ResourceState.Stopped || underWay is not (null or AgentAction.Notify);
     }
 
+    /// <summary>Returns a wait for a provider that the user needs on the node; null if none is missing.</summary>
     private OrderWait? FindMissingProvider(ResourceRole user, NodeId node, in Situation situation)
     {
         foreach (var requirement in model.Orders.GetRequirements(user))
         {
             var present = NodeSet.Empty;
             foreach (var provider in requirement.Providers) present |= FindCertainlyActiveNodes(provider, situation);
+            // A local requirement needs the provider on the user's own node.
             if (present.Count < requirement.MinInstances || (requirement.IsLocal && !present.Contains(node)))
                 return new OrderWait(requirement.Providers[0], NodeSet.Empty);
         }
@@ -96,6 +103,7 @@ internal sealed class OrderGuard(SchedulerModel model)
         return null;
     }
 
+    /// <summary>Returns a wait for a user that must end before the provider ends on the node; null if none.</summary>
     private OrderWait? FindActiveUser(ResourceRole provider, NodeId node, in Situation situation)
     {
         foreach (var requirement in model.Orders.GetRequirementsOnProvider(provider))
@@ -124,6 +132,8 @@ internal sealed class OrderGuard(SchedulerModel model)
             if (!remaining.IsEmpty) return NodeSet.Empty;
         }
 
+        // The last instance is ending. Users on all nodes must end first if the provider is no clone, if the user
+        // restarts whenever an instance begins, or if the only provider is disabled and so will not return.
         var isDisabled = requirement.Providers is [_] && !situation.IsWanted[model.GroupOf(provider.Resource).Index];
         if (requirement.HasSoleProvider || requirement.RestartsWithAnyInstance || isDisabled) return situation.Members;
 
@@ -143,7 +153,8 @@ internal sealed class OrderGuard(SchedulerModel model)
     }
 
     /// <summary>
-    /// Whether the cluster must not stop that instance. The scheduler then decides what follows for the others.
+    /// Whether the cluster must not stop the user on that node. The guard does not wait for such a user, which would
+    /// never end; it is left to the scheduler whether its provider may be stopped.
     /// </summary>
     private bool MustNotBeStopped(ResourceRole user, NodeId node, in Situation situation)
     {

@@ -8,6 +8,10 @@ namespace Ocf.Resources;
 /// knows only what is configured, so the order comes from the <see cref="Dependencies"/> that each orphan had: it stops
 /// after those of its dependents that stop too, and before its prerequisites.
 /// </summary>
+/// <remarks>
+/// A dependent of an orphan is also called its user. A role index identifies a resource in any role or in the promoted
+/// role (<see cref="ResourceRole"/>). A lasting obstacle is one that does not go away without an operator or a repair.
+/// </remarks>
 internal sealed class OrphanStopPlanner
 {
     private readonly Situation _situation;
@@ -66,17 +70,17 @@ internal sealed class OrphanStopPlanner
     }
 
     /// <summary>
-    /// Breaks a deadlock of stops. A configuration change may order the user of an orphan before the orphan's
-    /// prerequisite, so that each of the three stops waits for another. The instances were started in the previous
-    /// order, so the orphan's last user is stopped first.
+    /// Breaks a deadlock of stops. Suppose user U needed orphan O, which needed prerequisite P. A configuration change
+    /// may then order U to start before P, and so to stop after it. Now U waits for P, P for O, and O for U. The
+    /// instances were started in the previous order, so the orphan's last user is stopped first.
     /// </summary>
     public void BreakCycle()
     {
         if (!_hasDeferredStop || !IsIdle()) return;
         var users =
             _orphansToStop.SelectMany(orphan => OrphanRules.GetConfiguredDependents(orphan, _situation).Reverse());
-        _plan.Actions
-            .AddRange(users.Select(GetScheduledDemotionsOrStops).FirstOrDefault(steps => steps.Length > 0) ?? []);
+        var firstUserSteps = users.Select(GetScheduledDemotionsOrStops).FirstOrDefault(steps => steps.Length > 0);
+        _plan.Actions.AddRange(firstUserSteps ?? []);
     }
 
     /// <summary>
@@ -90,6 +94,8 @@ internal sealed class OrphanStopPlanner
             return _prerequisiteIds.Contains(resource.Id);
         var role = new ResourceRole(step.Resource, step.Action == AgentAction.Promote);
         if (step.Action is AgentAction.Start or AgentAction.Promote && _usersToEnd.Contains(role.Index)) return true;
+        // An orphan with the same agent may be this resource under its old name. Reports carry a truncated agent name,
+        // so truncate this one in the same way.
         var agent = ResourceStatus.TruncateReason(resource.Agent);
         if (step.Action == AgentAction.Promote) return _orphansToStop.Any(each => each.Status.Agent == agent);
         return step.Action == AgentAction.Start
@@ -114,10 +120,12 @@ internal sealed class OrphanStopPlanner
     {
         var ready =
             _orphansToStop.Where(each => !each.IsBusy && !_plan.Fence.Contains(each.Node) && MayActOn(each)).ToList();
+        // An orphan is due when no other orphan needs it, and none of its configured users has yet to stop.
         var due = ready.FindAll(
             each => !_prerequisiteIds.Contains(each.Id)
                 && !OrphanRules.GetConfiguredDependents(each, _situation).Any(IsStopAwaited));
-        // Orphans of different revisions can each be ordered before the other. Break that deadlock by picking one.
+        // Orphans of different revisions can each be ordered before the other. Break that deadlock by picking one,
+        // preferably one that no orphan needs.
         if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _prerequisiteIds.Contains(each.Id)).Take(1);
         var limits = _situation.Configuration.Properties;
         var busy = Array.FindAll(_orphansToStop, each => each.IsBusy);
@@ -129,8 +137,9 @@ internal sealed class OrphanStopPlanner
     }
 
     /// <summary>
-    /// Whether the orphan's next action may run. A primary is demoted before its replicas stop, and a migration target
-    /// is probed only once nothing can arrive.
+    /// Whether the orphan's next action may run. A promoted instance is demoted at once. The target of a live migration
+    /// (<c>Expected</c>) is probed only once nothing can arrive, from a lost node or from a member. Any other instance
+    /// waits until no instance of the orphan is promoted.
     /// </summary>
     private bool MayActOn(Orphan orphan) => orphan.Status.State switch
     {
@@ -162,12 +171,14 @@ internal sealed class OrphanStopPlanner
     {
         var table = _situation.Table;
         var idle = table.In(resource, ResourceState.Stopped);
-        // A user that has needed the orphan only in its promoted role waits for its next promotion.
+        // A user that needed the orphan only in its promoted role is out of the way once it is demoted.
         var waitsForPromotion = _usersToEnd.Contains(new ResourceRole(resource, IsPromoted: true).Index)
             && !_usersToEnd.Contains(new ResourceRole(resource).Index);
         if (waitsForPromotion) idle |= table.In(resource, ResourceState.Started);
-        return !idle.Contains(_situation.Members)
-            && _plan.Obstacles[SchedulerModel.GetOrCreate(_situation.Configuration).GroupOf(resource).Index].IsPassing;
+        var isIdleOnAllMembers = idle.Contains(_situation.Members);
+        if (isIdleOnAllMembers) return false;
+        var group = SchedulerModel.GetOrCreate(_situation.Configuration).GroupOf(resource);
+        return _plan.Obstacles[group.Index].IsPassing;
     }
 
     /// <summary>Whether nothing is planned, under way or awaited, so that no wait can end by itself.</summary>

@@ -8,13 +8,20 @@ namespace Ocf.Resources;
 /// keeps too. For example, a promotion waits for the planned stops of its clone.
 /// </summary>
 /// <remarks>
-/// Constraints can demand the opposite order. To avoid a deadlock, most steps wait only while some other step is due or
-/// under way that may lead to what they wait for. A rival is a resource or role that is anti-colocated with another.
-/// The hyphenated names in parentheses are the scenarios that test each rule.
+/// <para>
+/// Constraints can demand the opposite order, so these waits could deadlock. They are therefore applied in two passes.
+/// The first removes the steps that must always wait. The second removes a waiting step only while another step of a
+/// related resource is under way, or is due with a lower wait rank, because that step may end the wait.
+/// </para>
+/// <para>
+/// A primary is a promoted instance, and a replica an unpromoted one. A rival is a resource or role that is
+/// anti-colocated with another. A <see cref="StopStep"/> identifies a role here: a demotion stands for the promoted
+/// role, and a stop for any role. The hyphenated names in parentheses are the scenarios that test each rule.
+/// </para>
 /// </remarks>
 internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Plan plan)
 {
-    // The ranks that RankOf returns.
+    // The ranks that GetWaitRank returns.
     private const int NoWaitRank = 0;
     private const int PrimaryWaitRank = 1;
     private const int StopWaitRank = 2;
@@ -29,8 +36,10 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     {
         var actions = plan.Actions;
         _situation = situation;
-        // A node that is to be fenced gets no stop; its instance ends when the node is powered off.
-        var awaitsNodes = hasDeferredSteps || !(plan.Fence | (plan.NotKnownOff - plan.SparedNodes)).IsEmpty;
+        // A stop that a promotion waits for may be absent from the actions and still come: it is deferred, or its node
+        // is to be fenced or is lost. Such a node gets no stop; its instance ends when the node is powered off.
+        var nodesAwaitingFencing = plan.Fence | (plan.NotKnownOff - plan.SparedNodes);
+        var awaitsNodes = hasDeferredSteps || !nodesAwaitingFencing.IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)
             if (MustAlwaysWait(actions[i], awaitsNodes))
                 actions.RemoveAt(i);
@@ -49,6 +58,7 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     {
         if (WaitsForPrimaryShutdown(step) || HasActiveRival(step)) return true;
         if (awaitsNodes && WaitsForStop(step)) return true;
+        // A replica keeps running until the primary on a node to be fenced is off.
         return GetPrecedingDemotions(step).Overlaps(plan.Fence);
     }
 
@@ -99,8 +109,8 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
         : NodeSet.Empty;
 
     /// <summary>
-    /// Whether a replica's stop waits during a cluster shutdown, as the primary's node may be the last to report that
-    /// it leaves.
+    /// Whether a replica's stop waits during a cluster shutdown. It waits while the primary's node has not yet reported
+    /// that it leaves, because until then no demotion is planned that the stop could wait for.
     /// </summary>
     private bool WaitsForPrimaryShutdown(in PlannedAction step) => _situation.IsShuttingDown && StopsReplica(step)
         && !(_situation.Table.In(step.Resource, ResourceState.Promoted) - _situation.Leaving).IsEmpty;
@@ -128,9 +138,10 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
             : [];
 
     /// <summary>
-    /// Whether a promotion waits for another instance to restart. A failed primary has no score until it runs again, so
-    /// a replica would take over. An unmanaged user could not follow, and would lose its file system
-    /// (a-primary-is-recovered-beside-its-unmanaged-user).
+    /// Whether a promotion waits for another instance to restart. An instance has no promotion score until it runs
+    /// again, so a replica would take over from a primary that is being restarted. That is prevented in two cases. The
+    /// primary is a database that has not failed. Or a related, unmanaged resource runs on its node, which could not
+    /// follow the role and would lose its file system (a-primary-is-recovered-beside-its-unmanaged-user).
     /// </summary>
     private bool WaitsForRestart(in PlannedAction step)
     {
@@ -159,15 +170,17 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
         && nodes.Contains(lastPrimary) && _situation.Table[lastPrimary, resource].FailCount == 0;
 
     /// <summary>
-    /// A promotion waits for the planned stops of its clone. The demotion of some databases only records the role, so
-    /// both would accept writes (a-promotion-waits-until-the-former-primary-has-stopped). A stop that is under way, or
-    /// has failed on a node to be fenced, is still in the schedule.
+    /// Whether the step is a promotion that waits for the planned stops of its clone. The demotion of some databases
+    /// only records the role, so the old and the new primary would both accept writes
+    /// (a-promotion-waits-until-the-former-primary-has-stopped). A stop that is under way, or has failed on a node to
+    /// be fenced, is still in the schedule.
     /// </summary>
     private bool WaitsForStop(in PlannedAction step)
     {
         if (step.Action != AgentAction.Promote) return false;
         var group = model.GroupOf(step.Resource);
         Invariant.That(group.IsPromotable);
+        // Each instance of a globally unique clone is a group of its own, so all of those groups are checked.
         foreach (var instance in group.Instance is null ? [group] : group.SiblingsIn(model.Groups))
         foreach (var member in instance.Members)
             if (!steps.GetNodesAwaiting(AgentAction.Stop, member.Index).IsEmpty)
@@ -175,7 +188,11 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
         return false;
     }
 
-    /// <summary>Whether an action for a related resource is under way, or is due with a lower rank.</summary>
+    /// <summary>
+    /// Whether something is going on that may end a wait of that rank. That is so if a resource connected with this one
+    /// by constraints has an action under way, has one due with a lower rank, or waits for its placement lock to be
+    /// written. For a wait for the primary, a running probe counts too.
+    /// </summary>
     private bool HasRelatedProgress(int resource, int rank)
     {
         var related = model.ComponentByResource[resource];

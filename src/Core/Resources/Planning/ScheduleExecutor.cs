@@ -10,6 +10,18 @@ namespace Ocf.Resources;
 /// the schedule, it advances without recomputation; any other report requires a new plan. This class also records, for
 /// each group, the obstacle that keeps it from running.
 /// </summary>
+/// <remarks>
+/// <para>
+/// <see cref="BeginPlan"/> computes or reuses the schedule, and fills the plan with its first due steps. Each later
+/// report goes to <c>TryAdvance</c>, which marks a step as done and refills the plan, or returns false to ask for a new
+/// <see cref="BeginPlan"/>.
+/// </para>
+/// <para>
+/// In a large cluster, due starts and stops wait in queues per node. Only the head of each queue, called its window, is
+/// checked and put into the plan; the rest is the backlog. A copy is a resource on one node, and an orphan is a
+/// resource that still runs but is no longer configured.
+/// </para>
+/// </remarks>
 internal sealed class ScheduleExecutor
 {
     /// <summary>
@@ -28,6 +40,8 @@ internal sealed class ScheduleExecutor
     private readonly StepGuard _rules;
     private readonly StepTracker _steps;
     private readonly PromotionOrder _promotionOrder;
+
+    // These predicates are created once, because the plan is filtered with them after every report.
     private readonly Predicate<PlannedAction> _isUnderWay;
     private readonly Predicate<PlannedAction> _mustWait;
 
@@ -39,10 +53,14 @@ internal sealed class ScheduleExecutor
     private readonly int[] _unprobedCounts;
     private ClusterSchedule? _schedule;
     private Situation _situation;
+
+    // Whether first placements are still provisional, because not all nodes have probed after a configuration change.
     private bool _awaitsProbes;
 
     // Whether some due steps were left out of the plan, because they are beyond the window of their queue.
     private bool _hasBacklog;
+
+    // Whether a report has advanced the schedule since the last call of ConsumeProgress.
     private bool _hasProgressed;
 
     public ScheduleExecutor(in Situation situation, Plan plan)
@@ -75,11 +93,12 @@ internal sealed class ScheduleExecutor
         _rules.BeginPlan(situation);
         // Most reports change nothing that a schedule depends on. Even under faults, two plans in three reuse it.
         var input = new PlanningInput(_model, situation, _plan.Losses);
-        if (_schedule?.Input.IsSameAs(input) != true)
+        if (_schedule is null || !_schedule.Input.IsSameAs(input))
         {
             _schedule = ClusterSchedule.Create(input);
             _steps.Load(_schedule.Steps);
         }
+        // Queue 0 has no window, so putting every step there switches queueing off.
         _steps.Reopen(UsesQueues() ? GetQueueNumber : static _ => 0);
         MarkUnscheduledActions();
         Array.Clear(_unprobedCounts);
@@ -161,6 +180,7 @@ internal sealed class ScheduleExecutor
             // An agent with roles reports another score, which leads to a new plan.
             if (action is not (AgentAction.Start or AgentAction.Stop) || _model.GroupOf(resource).IsPromotable)
                 return false;
+            // The table already shows the result, so derive the state in which the action was still under way.
             var after = _situation.Table[node, resource];
             var before =
                 after with { State = after.State.IsRunning() ? ResourceState.Starting : ResourceState.Stopping };
@@ -176,6 +196,7 @@ internal sealed class ScheduleExecutor
     {
         if (WaitsForUnscheduledAction(resource) || !_steps.TryApplyReport(resource, node, before, after)
             || _steps.IsDone) return false;
+        // The probes have ended, so the first placements can now be made final.
         if (_awaitsProbes && !LastTargets.AreProvisional(_situation)) return false;
         if (PlacementLock.MustWaitForLock(_model.GroupOf(resource), _situation)) return false;
         if (LiveMigration.IsMigratableClone(resource, _situation)) return false;
@@ -239,6 +260,7 @@ internal sealed class ScheduleExecutor
         {
             _plan.Actions.Clear();
             _hasBacklog = _steps.AddReadySteps(_plan.Actions, limit + spareSteps);
+            // Without a backlog the count is 0, which ends the loop, because a wider window would add nothing.
             var candidateCount = _hasBacklog ? _plan.Actions.Count(each => !_isUnderWay(each)) : 0;
             LiveMigration.AdjustActions(_plan.Actions, _situation, _steps);
             _rules.BeginBatch();
@@ -270,12 +292,14 @@ internal sealed class ScheduleExecutor
         var isQueueable = isStop ? !_model.Restarts.HasPrerequisites(group) : step.Action == AgentAction.Start;
         if (!isQueueable) return 0;
         foreach (var member in group.Members)
+            // AtOnce limits how many actions of this class run at once on a node; zero means no such limit.
             if (member.Process.AtOnce > 0 || _situation.Table[step.Node, member.Index].FailCount > 0)
                 return 0;
         // Each node has two queues: one for starts and one for stops.
         return 1 + 2 * step.Node.Index + (isStop ? 1 : 0);
     }
 
+    /// <summary>Whether the step may be sent now. If so, it counts against the steps that are checked later.</summary>
     private bool MayOrder(in PlannedAction step)
     {
         var related = _model.ComponentByResource[step.Resource];
@@ -285,8 +309,8 @@ internal sealed class ScheduleExecutor
         // While the targets are provisional, only a group that has been placed before may start.
         if (step.Action == AgentAction.Start && _awaitsProbes
             && _situation.LastTargets[_model.GroupOf(step.Resource).Index] is null) return false;
-        // A related resource that is not probed yet counts as stopped, and may prove to run. Healthy dependents would
-        // then have been stopped for nothing, so they wait for the probe.
+        // A related resource that is not probed yet counts as stopped, so the schedule may stop its healthy dependents.
+        // The probe may find it running after all, so a step on a healthy resource waits for the probe.
         var isHealthy = _situation.Table[step.Node, step.Resource].State.IsRunning();
         var awaitsProbe = isHealthy && (_unprobedCounts[related] > 0 || MakesRoomForUnprobed(step));
         return !awaitsProbe && _rules.TryAdmit(step);
@@ -378,9 +402,11 @@ internal sealed class ScheduleExecutor
         return null;
     }
 
+    /// <summary>Whether the group cannot start or be promoted because the replicated state may be outdated.</summary>
     private bool LacksState(ResourceGroup group) =>
         _situation.IsStale && _model.GetStalePolicy(_situation).IsHoldingBack(group, _situation);
 
+    /// <summary>Returns the members on which a failure of the resource demands that <c>on-fail</c> response.</summary>
     private NodeSet GetMembersDemanding(int resource, OnFail demand) =>
         _situation.Table.Demanding(resource, demand) & _situation.Members;
 
@@ -407,6 +433,7 @@ internal sealed class ScheduleExecutor
         var stopFailedNodes = table.In(resource, ResourceState.StopFailed) & _situation.Members;
         if (!stopFailedNodes.IsEmpty) return CreateFailureObstacle(ObstacleKind.StopFailed, stopFailedNodes, resource);
         var blockingNodes = GetBlockingLostNodes(resource);
+        // The spared nodes are the detached ones, which are not fenced.
         if (!blockingNodes.IsEmpty && _plan.SparedNodes.Contains(blockingNodes))
             return Obstacle.Of(ObstacleKind.Detached, blockingNodes);
         if (blockingNodes.Overlaps(_plan.AwaitedUnseen))
@@ -429,6 +456,8 @@ internal sealed class ScheduleExecutor
         var own = _rules.GetBlockingLostNodes(resource);
         var related = _rules.GetRelatedBlockingLostNodes(resource);
         if (!own.IsEmpty || related.IsEmpty || !GetBusyNodes(resource).IsEmpty) return own;
+        // Lost nodes hold back only a related resource. They count for this one too if an order makes its start or
+        // promotion wait for a resource on which nothing is under way.
         foreach (var action in (ReadOnlySpan<AgentAction>)[AgentAction.Start, AgentAction.Promote])
             foreach (var node in GetNodesAwaiting(action, resource))
                 if (_rules.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait

@@ -59,13 +59,15 @@ internal static class StandingRules
             return isRejoining ? NodeStanding.AwaitedToRejoin : NodeStanding.AssumedOff;
         }
 
+        // Without startup-fencing, a node that is not known ever to have run is assumed to be off.
         if (!properties.StartupFencing && !IsKnownToHaveRun(node, situation)
             && !situation.SeenBeforeRestart.Contains(node))
             return NodeStanding.AssumedOff;
         if (!isSeen && !situation.DeadtimeOver) return NodeStanding.AwaitedAtStartup;
         if (IsPostponedByMaintenance(node, situation)) return NodeStanding.AwaitedUnderMaintenance;
         if (WaitsForPairFencing(node, situation)) return NodeStanding.AwaitedWithPeer;
-        return situation.Missed.Contains(node) ? NodeStanding.Lost : NodeStanding.AwaitedToRejoin;
+        var hasGracePeriodExpired = situation.Missed.Contains(node);
+        return hasGracePeriodExpired ? NodeStanding.Lost : NodeStanding.AwaitedToRejoin;
     }
 
     /// <summary>Whether a member has seen the node in a view, or knows that it has detached.</summary>
@@ -73,8 +75,8 @@ internal static class StandingRules
         (situation.Seen | situation.AbsentDetached).Contains(node);
 
     /// <summary>
-    /// Whether the node has detached and must not be fenced. It is also spared until all members have reported, because
-    /// this node may not know of a maintenance before that.
+    /// Whether the node has detached and must not be fenced, as under maintenance. Until all members have reported,
+    /// this node may not know that there is a maintenance, so a detached node is spared until then too.
     /// </summary>
     private static bool IsSpared(NodeId node, in Situation situation)
     {
@@ -92,15 +94,18 @@ internal static class StandingRules
     }
 
     /// <summary>
-    /// Whether maintenance mode postpones the node's fencing. It does not for a node that its watchdog resets anyway:
-    /// confirming that takes only a wait, and frees its clients' locks
-    /// (scenario an-election-fails-over-by-a-watchdog-in-maintenance-mode).
+    /// Whether maintenance mode postpones the node's fencing. It does not for a node that its own watchdog resets
+    /// anyway. Fencing such a node only means waiting for the watchdog's timeout, and it frees the locks of the node's
+    /// clients (scenario an-election-fails-over-by-a-watchdog-in-maintenance-mode).
     /// </summary>
     private static bool IsPostponedByMaintenance(NodeId node, in Situation situation) =>
         situation.Configuration.Properties.MaintenanceMode
         && !(IsKnownToHaveRun(node, situation) && IsSelfFencing(node, situation.Configuration));
 
-    /// <summary>Whether the node has a watchdog, and no fence device other than a plain watchdog.</summary>
+    /// <summary>
+    /// Whether the node has a watchdog, and no fence device other than a plain watchdog. Every other device, including
+    /// a poison pill, counts as shared.
+    /// </summary>
     private static bool IsSelfFencing(NodeId node, ClusterConfiguration cluster) =>
         cluster.FindWatchdog(node) is not null
         && !cluster.LevelsOf(node).Any(level => level.Devices.Any(device => device.IsShared));

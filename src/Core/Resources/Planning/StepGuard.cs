@@ -9,6 +9,12 @@ namespace Ocf.Resources;
 /// (paper 4.4.5, exclusivity). It passes no step that could make more instances active or promoted than the
 /// configuration allows, even if a lost node still runs everything that it may run.
 /// </summary>
+/// <remarks>
+/// Steps are checked in batches that are sent together. An admitted step reserves its node and its capacity, so that
+/// the later steps of the batch cannot exceed a limit. A lost node is one outside the view that is not known off. A
+/// unique group is one that is not cloned. A live migration has three steps: <c>Expect</c> on the target,
+/// <c>MigrateTo</c> on the source, and <c>MigrateFrom</c> on the target.
+/// </remarks>
 internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan plan)
 {
     // By resource: the lost nodes that hold back a step until they are known off.
@@ -19,8 +25,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
 
     private readonly CapacityTracker _load = new();
 
-    // For clones: the nodes admitted in the current batch. Starts are at index 2 * resource, and promotions at the next
-    // index.
+    // For clones: the nodes admitted in the current batch, at the index that GetAdmittedIndex returns. Null until the
+    // batch admits such a step.
     private NodeSet[]? _admitted;
 
     // The starts of instances of globally unique clones admitted in the current batch.
@@ -97,6 +103,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
                 && situation.Table[target, resource].State == ResourceState.Expected
                 && !situation.IsPending(resource, target)
                 && TryReserveInstance(resource, target, definition.MaxActive, GetPossiblyActiveNodes(resource) - node),
+            // A target is probed only when nothing can arrive any more: with a limit of 1, no source may be left.
             (AgentAction.Monitor, ResourceState.Expected) =>
                 TryReserveInstance(resource, node, maxInstances: 1, GetPossibleMigrationSources(resource)),
             _ => false,
@@ -177,10 +184,13 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         foreach (var member in group.Members)
             foreach (var other in situation.Members - node)
                 if (situation.UnderWay(member.Index, other) == AgentAction.Start
-                    || _admitted?[2 * member.Index].Contains(other) == true)
+                    || _admitted?[GetAdmittedIndex(member.Index, isPromotion: false)].Contains(other) == true)
                     return true;
         return false;
     }
+
+    /// <summary>Returns the index in <c>_admitted</c>. Each resource has an entry for starts and promotions.</summary>
+    private static int GetAdmittedIndex(int resource, bool isPromotion) => 2 * resource + (isPromotion ? 1 : 0);
 
     /// <summary>
     /// Whether one more node may have the role, counting every node that might have it already. If so, the node is
@@ -191,7 +201,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     {
         Invariant.That(!occupiedNodes.Overlaps(plan.NotKnownOff)); // Lost nodes are counted separately.
         var lost = plan.NotKnownOff & GetPossibleHosts(resource);
-        var admittedIndex = 2 * resource + (isPromotion ? 1 : 0);
+        var admittedIndex = GetAdmittedIndex(resource, isPromotion);
         occupiedNodes = (occupiedNodes | (_admitted?[admittedIndex] ?? NodeSet.Empty)) - node;
         if (occupiedNodes.Count >= maxInstances) return false;
         if (FindUnfencedPeer() is { IsEmpty: false } unfencedPeer)
@@ -214,8 +224,9 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     }
 
     /// <summary>
-    /// Returns the lost peer in a two-member cluster whose fencing leaves the power on. The peer may have fenced this
-    /// node already, and have committed a ban that this node does not know (scenario
+    /// Returns the lost peer in a two-member cluster whose fencing leaves the power on; otherwise the empty set. In
+    /// such a cluster a fenced node keeps its quorum, so the peer may have fenced this node already, and have committed
+    /// a ban that this node does not know. Nothing may start until the peer is fenced (scenario
     /// a-half-that-is-cut-off-from-storage-starts-nothing).
     /// </summary>
     private NodeSet FindUnfencedPeer()
@@ -247,6 +258,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     private bool TryReserveClonePromotion(int resource, NodeId node)
     {
         var group = model.GroupOf(resource);
+        // Each instance of a globally unique clone is a group of its own. Other groups have no such limit.
         if (group.Instance is not { Owner: var clone }) return true;
         // Count the other instances that may be promoted: on a member, only on a lost node, and on this node.
         var promotedOnMembers = 0;
@@ -259,7 +271,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         {
             var nodes = NodeSet.Empty;
             foreach (var member in other.Members)
-                nodes |= GetPossiblyPromotedNodes(member.Index) | admitted[2 * member.Index + 1];
+                nodes |= GetPossiblyPromotedNodes(member.Index)
+                    | admitted[GetAdmittedIndex(member.Index, isPromotion: true)];
             var lostHosts = plan.NotKnownOff & GetPossibleHosts(other.Members[0].Index);
             lost |= lostHosts;
             if (!nodes.IsEmpty) promotedOnMembers++;
@@ -270,7 +283,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         Invariant.That(promotedOnThisNode <= promotedOnMembers && promotedOnMembers + promotedOnLostNodes < clone.Max);
         if (promotedOnMembers >= clone.PromotedMax || promotedOnThisNode >= clone.PromotedNodeMax) return false;
         var hasRoom = promotedOnMembers + promotedOnLostNodes < clone.PromotedMax;
-        if (hasRoom) admitted[2 * resource + 1] += node;
+        if (hasRoom) admitted[GetAdmittedIndex(resource, isPromotion: true)] += node;
         else RecordBlockingLostNodes(resource, lost);
         return hasRoom;
     }
@@ -287,6 +300,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     private NodeSet GetPossibleHosts(int resource)
     {
         var group = model.GroupOf(resource);
+        // Exclude the detached nodes that have reported the group stopped, and the nodes outside the group's quorum
+        // scope that are known to run nothing of that scope (the confined nodes).
         var excludedNodes = situation.Detached.GetNodesWithAllStopped(group.Members)
             | (situation.Confined & QuorumScopeRules.GetNodesOutsideScope(group, situation.Configuration));
         if (situation.MayRun is not { } mayRun) return situation.Configuration.AllNodes - excludedNodes;
@@ -298,9 +313,9 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     }
 
     /// <summary>
-    /// Returns the members on which the resource may be promoted. Only a copy that is stopped, starting or was seen
-    /// unpromoted is certainly not. A later group member that cannot be stopped blocks the stops of the earlier ones,
-    /// so its node counts for them too.
+    /// Returns the members on which the resource may currently have the promoted role. Only a copy that is stopped,
+    /// starting or was seen unpromoted certainly does not. If a later member of the group has failed to stop, it blocks
+    /// the stops of the earlier ones, so its node counts as possibly promoted for them too.
     /// </summary>
     private NodeSet GetPossiblyPromotedNodes(int resource)
     {

@@ -8,6 +8,11 @@ namespace Ocf.Resources;
 /// (paper 4.4.5). As long as every step ends as planned, the next ones come from here; anything else needs a new
 /// schedule.
 /// </summary>
+/// <remarks>
+/// A step is open until a report shows that its action has succeeded. A pseudo-action only links other steps, and is
+/// done as soon as it is ready. Ready steps wait in numbered queues, so that the caller can ask for only the first few
+/// steps of each queue, called the window. Queue 0 is for the steps that are always returned.
+/// </remarks>
 internal sealed class StepTracker(SchedulerModel model)
 {
     // By action and resource: where such a step is still to be done.
@@ -16,7 +21,7 @@ internal sealed class StepTracker(SchedulerModel model)
     // By resource: the index of its last step, or -1. Each step links to the previous one of that resource.
     private readonly int[] _lastStepOfResource = new int[model.ComponentByResource.Length];
 
-    // The ready steps by queue, in ascending order. The window never limits queue 0.
+    // By queue number: the indexes of the ready steps, in ascending order.
     private readonly List<List<int>> _queues = [];
 
     // A buffer for the indexes of the steps that are returned next.
@@ -64,7 +69,8 @@ internal sealed class StepTracker(SchedulerModel model)
         foreach (ref var step in _steps.AsSpan())
         {
             step.PendingPredecessors = step.After.Length;
-            step.Queue = step.Resource < 0 || step.Action == AgentAction.Monitor ? -1 : getQueue(step.Planned);
+            var isNeverSent = step.Resource < 0 || step.Action == AgentAction.Monitor;
+            step.Queue = isNeverSent ? -1 : getQueue(step.Planned);
             while (_queues.Count <= step.Queue) _queues.Add([]);
             // The same action for the same resource and node is counted once.
             if (step.Resource < 0 || IsOpen(step)) continue;
@@ -99,16 +105,20 @@ internal sealed class StepTracker(SchedulerModel model)
     /// </summary>
     public bool TryApplyReport(int resource, NodeId node, in ResourceStatus before, in ResourceStatus after)
     {
+        // A failure, a new ban, changed parameters or an overdue promotion score was not foreseen by the schedule.
         if ((before.FailCount, before.Ban) != (after.FailCount, after.Ban) || after.IsOutdated) return false;
         if (before.HasOverdueScore != after.HasOverdueScore) return false;
         if (GetActionForTransition(before.State, after.State) is not { } action || !HasOpenStep(action, resource, node))
             return false;
+        // The action has only begun, so its step stays open.
         if (after.State.IsChanging()) return true;
         _open[(int)action, resource] -= node;
         UpdateCounts(action, delta: -1);
         for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].Previous)
         {
-            if ((_steps[i].Action, _steps[i].Node, _steps[i].PendingPredecessors) != (action, node, 0)) continue;
+            var isMatchingReadyStep =
+                _steps[i].Action == action && _steps[i].Node == node && _steps[i].PendingPredecessors == 0;
+            if (!isMatchingReadyStep) continue;
             if (_steps[i].Queue >= 0) _queues[_steps[i].Queue].Remove(i);
             _finished.Push(i);
         }
@@ -155,7 +165,8 @@ internal sealed class StepTracker(SchedulerModel model)
     {
         foreach (ref var step in _steps.AsSpan())
         {
-            // A probe on a node that has just joined is no reason to hold the recovery of other instances.
+            // Predecessors come first in the array, so their flags are up to date. Probes do not count, because a probe
+            // on a node that has just joined is no reason to hold up the recovery of other instances.
             step.FollowsChange = false;
             foreach (var index in step.After)
             {
@@ -183,6 +194,7 @@ internal sealed class StepTracker(SchedulerModel model)
         else if (_steps[index].Queue >= 0)
         {
             var queue = _queues[_steps[index].Queue];
+            // For a missing element, BinarySearch returns the complement of the position that keeps the list sorted.
             queue.Insert(~queue.BinarySearch(index), index);
         }
     }
@@ -238,7 +250,9 @@ internal sealed class StepTracker(SchedulerModel model)
         /// <summary>The number of its queue; -1 for a probe or a pseudo-action, which is never sent.</summary>
         public int Queue { get; set; }
 
-        /// <summary>Whether it waited for a step other than a probe when the plan was made.</summary>
+        /// <summary>
+        /// Whether it waited, directly or not, for an open step other than a probe when the plan was made.
+        /// </summary>
         public bool FollowsChange { get; set; }
     }
 }

@@ -7,13 +7,24 @@ namespace Ocf.Resources;
 /// <summary>
 /// A dynamic location score, which the current situation gives a group or one of its members on some nodes.
 /// </summary>
+/// <param name="Group">The index of the group.</param>
 /// <param name="Member">The resource index of the member; -1 for the whole group.</param>
+/// <param name="Nodes">The nodes on which the score is added.</param>
+/// <param name="Score">The score to add. Minus infinity is a ban.</param>
+/// <param name="Role">The role to which the score applies; <c>Unknown</c> for every role.</param>
+/// <param name="Reason">The cause that explanations show for this score.</param>
 internal readonly record struct DynamicScore(int Group, int Member, NodeSet Nodes, int Score, Role Role, Reason Reason);
 
 /// <summary>
 /// Computes the dynamic location scores: the bans and preferences that commands, failures and lost nodes add to the
 /// configured ones.
 /// </summary>
+/// <remarks>
+/// <c>group.Members</c> are the resources of a group, whereas <c>situation.Members</c> are the nodes of the view. The
+/// situation is stale while the coordinator's copy of the replicated state, which holds the node attributes, may be
+/// outdated. A resource is blocked on a node if it has failed there with <c>on-fail: block</c>, and so must be left as
+/// it is. The primary of a group is the group with which it is colocated, and the group is that primary's follower.
+/// </remarks>
 internal readonly struct DynamicScoreBuilder(
     SchedulerModel model, Situation situation, LostNodes losses, List<DynamicScore> scores)
 {
@@ -27,9 +38,11 @@ internal readonly struct DynamicScoreBuilder(
     public void AddScores(ResourceGroup group)
     {
         AddBans(group);
-        // Skip followers (groups colocated with another): their score is added to their primary's, and two bonuses
-        // would make INFINITY and tie with a command (scenario a-switchover-works-beside-a-degraded-node).
-        if (situation.Unsteady.Overlaps(situation.Members) && !model.FollowerGroups.Contains(group.Index))
+        // Prefer the steady members, if any member is not steady. A follower gets no bonus of its own. Its scores are
+        // added to its primary's, where two bonuses would add up to INFINITY and tie with an operator's move
+        // (scenario a-switchover-works-beside-a-degraded-node).
+        var hasUnsteadyMember = situation.Unsteady.Overlaps(situation.Members);
+        if (hasUnsteadyMember && !model.FollowerGroups.Contains(group.Index))
             foreach (var node in situation.Members - situation.Unsteady)
                 if (group.Scores[node.Index] >= 0)
                     AddScores(group, NodeSet.Of(node), SteadyNodeBonus, ReasonKind.Unsteady);
@@ -72,9 +85,10 @@ internal readonly struct DynamicScoreBuilder(
         var table = situation.Table;
         var members = situation.Members;
         var blocked = NodeSet.Empty;
-        // A lock that is still being written counts already, or the plan would make room for a move that never comes.
-        if ((PlacementLock.FindMissingLock(group, situation) ?? situation.LockOn(group)) is { } placementLock
-            && placementLock.KeepsStopped(situation))
+        // A placement lock keeps a group stopped after its node has left, or after it ran twice. A lock that is still
+        // being written counts already, or the plan would make room for a move that never comes.
+        var placementLock = PlacementLock.FindMissingLock(group, situation) ?? situation.LockOn(group);
+        if (placementLock is not null && placementLock.KeepsStopped(situation))
             AddBan(
                 group, members, ReasonKind.Setting, placementLock.Node is null ? "multiple-active" : "shutdown-lock");
         if (QuorumScopeRules.HasLostZoneQuorum(group, situation))
@@ -83,8 +97,9 @@ internal readonly struct DynamicScoreBuilder(
         var stopped = table.In(group.Members[0].Index, ResourceState.Stopped);
         AddBan(group, FindRemotesLeavingWithLastMember() & stopped, ReasonKind.Leaving);
 
-        // Do not ban a blocked resource from its node: it cannot leave, and would only push away the resources that it
-        // follows. But one that has not started would be retried there endlessly
+        // Collect the nodes on which the group is blocked; they are exempt from the bans below. A blocked resource
+        // cannot leave its node, so a ban would only push away the resources that it follows. A node on which the
+        // resource is stopped is not exempt, or its start would be retried there endlessly
         // (scenario a-blocking-start-that-cannot-run-is-not-repeated).
         for (var i = 0; i < group.Members.Count; i++)
             blocked |= table.Demanding(group.Members[i].Index, OnFail.Block)
@@ -93,6 +108,7 @@ internal readonly struct DynamicScoreBuilder(
         var full = InstanceLimits.GetFullNodes(group, situation);
         AddBan(group, full - blocked, ReasonKind.InstanceLimit, group.Instance?.Owner.Id);
         AddBan(group, MigrationLimits.FindForbiddenNodes(group, situation) - blocked, ReasonKind.Migration);
+        // Do not start the group on a member whose attributes may still be those of its previous boot.
         var catchingUp = situation.CatchingUp & stopped;
         if (model.Stale.NeedsCurrentState(group)) AddBan(group, catchingUp - blocked, ReasonKind.StaleState);
         var criticalCount = group.CriticalMemberCount;
@@ -104,6 +120,8 @@ internal readonly struct DynamicScoreBuilder(
             var isCritical = i < criticalCount;
             var member = isCritical ? -1 : index;
             var exemptNodes = isCritical ? blocked : NodeSet.Empty;
+            // Failures from before a node's restart are kept in the replicated state, so they count only if that is
+            // not stale.
             var previouslyFailed =
                 situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
             AddBan(group, (table.BannedOn(index) | previouslyFailed) - exemptNodes, ReasonKind.Failures, id, member);
@@ -114,6 +132,7 @@ internal readonly struct DynamicScoreBuilder(
             }
 
             AddBan(group, FindNodesBlockedByRivals(index) - exemptNodes, ReasonKind.Rival, id, member);
+            // If any member node reports an invalid configuration, no node can run the resource.
             if (group.CloneOptions is null && table.InvalidSays(index).Overlaps(members))
                 AddBan(group, members, ReasonKind.Invalid, id, member);
         }
@@ -126,8 +145,10 @@ internal readonly struct DynamicScoreBuilder(
     private NodeSet FindRemotesLeavingWithLastMember()
     {
         var cluster = situation.Configuration;
-        if (!situation.Leaving.Contains(situation.Members & cluster.MemberNodes)) return NodeSet.Empty;
+        var areAllMembersLeaving = situation.Leaving.Contains(situation.Members & cluster.MemberNodes);
+        if (!areAllMembersLeaving) return NodeSet.Empty;
         var remotes = situation.Members & cluster.RemoteNodes;
+        // These two policies let a remote node keep its resources, unless it has a plain watchdog.
         return cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore
             ? remotes.Where(node => cluster.FindWatchdog(node) is { IsPoisonPill: false })
             : remotes;
@@ -146,6 +167,7 @@ internal readonly struct DynamicScoreBuilder(
         {
             // The relation must be symmetric, or the rival could move to this resource's node.
             Invariant.That(model.RivalsByResource[rivals[i]].Contains(resource));
+            // The rival stays where it is blocked, where its stop has failed, and where it runs unmanaged.
             nodes |= table.Demanding(rivals[i], OnFail.Block) | table.In(rivals[i], ResourceState.StopFailed);
             if (!situation.IsManaged[model.GroupOf(rivals[i]).Index]) nodes |= table.RunningOn(rivals[i]);
         }
@@ -160,14 +182,18 @@ internal readonly struct DynamicScoreBuilder(
     /// </summary>
     private NodeSet FindPinnedNodes(ResourceGroup group)
     {
-        var lost = losses.NotKnownOff - (losses.Spared & situation.Detached.GetNodesWithAllStopped(group.Members));
-        if (lost.IsEmpty && (situation.KnowsState || situation.LacksAttributes)) return NodeSet.Empty;
+        // A detached node that is known to run no part of the group holds up no start, so it does not count as lost.
+        var harmlessDetachedNodes = losses.Spared & situation.Detached.GetNodesWithAllStopped(group.Members);
+        var lost = losses.NotKnownOff - harmlessDetachedNodes;
+        var awaitsAttributes = !situation.KnowsState && !situation.LacksAttributes;
+        if (lost.IsEmpty && !awaitsAttributes) return NodeSet.Empty;
         // Pin only an active group. A stopped one would start on its last node, and be stopped again for the better one
         // (scenario a-stopped-resource-starts-at-its-best-place-during-a-fencing).
         if (group.CloneOptions is null)
             return situation.IsActive(group) && FindCurrentOrLastNode(group) is { } currentNode
                 ? NodeSet.Of(currentNode)
                 : NodeSet.Empty;
+        // For a promotable clone, HomesOf returns the nodes on which it is promoted.
         return group.IsPromotable && !situation.IsStale ? situation.HomesOf(group) & situation.Members : NodeSet.Empty;
     }
 
@@ -180,11 +206,13 @@ internal readonly struct DynamicScoreBuilder(
         // The instances of a clone without roles are all alike: there is nothing to move.
         if (group.CloneOptions is { IsPromotable: false }) return null;
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity, ReasonKind.Move);
-        // Stickiness counts on neither end of a migration. A tie would then be broken anew, and the migration be given
-        // up for an equal node (scenario a-displaced-resource-arrives-where-its-dry-run-said).
+        // During a live migration the group counts as running on neither node, so neither gets its stickiness. Give it
+        // to the target. Otherwise a tie would be broken anew, and the migration could be abandoned for an equally
+        // good node (scenario a-displaced-resource-arrives-where-its-dry-run-said).
         if (FindMigrationTarget(group) is { } target) return (target, group.TotalStickiness, ReasonKind.None);
-        // A lock ends when the group is active. Until its removal is committed it would draw the group away from where
-        // it has just started (scenario a-resource-stays-where-it-has-started-despite-its-lock).
+        // A placement lock ends when the group is active, but stays in the state until its removal is committed.
+        // Ignore it meanwhile, or it would draw the group away from where it has just started
+        // (scenario a-resource-stays-where-it-has-started-despite-its-lock).
         if (situation.IsActive(group)) return null;
         if (situation.LockOn(group) is { Node: { } lockedNode }) return (lockedNode, Score.Infinity, ReasonKind.None);
 
@@ -205,7 +233,10 @@ internal readonly struct DynamicScoreBuilder(
         return null;
     }
 
-    /// <summary>Returns the node on which the group's first member runs, or else where it was last placed.</summary>
+    /// <summary>
+    /// Returns the node on which the group's first member runs, or else where it was last placed. Returns null if it
+    /// was never placed, or if its primaries now run only on other nodes.
+    /// </summary>
     private NodeId? FindCurrentOrLastNode(ResourceGroup group)
     {
         var running = situation.Table.RunningOn(group.Members[0].Index) & situation.Members;

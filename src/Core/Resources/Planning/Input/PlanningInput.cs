@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 internal readonly record struct LostNodes(NodeSet Fence, NodeSet NotKnownOff, NodeSet Spared);
 
 /// <summary>The planner's input about one node.</summary>
-/// <param name="Ban">Why the node accepts no resources.</param>
+/// <param name="Ban">Why the node accepts no resources; <c>None</c> if it accepts them.</param>
 /// <param name="IsPresent">
 /// Whether it is known what runs there: the node is a member, or has detached and reported its resources.
 /// </param>
@@ -24,7 +24,10 @@ internal readonly record struct NodeInput(
 }
 
 /// <summary>The planner's input about one group.</summary>
-/// <param name="StopReason">Why the whole group is to be stopped.</param>
+/// <param name="StopReason">Why the whole group is to be stopped; <c>None</c> if it is to run.</param>
+/// <param name="EnabledMembers">How many of its resources come before the first disabled one.</param>
+/// <param name="IsManaged">Whether the cluster may start and stop the group.</param>
+/// <param name="MayMigrate">Whether the group may move by live migration now.</param>
 internal readonly record struct GroupInput(ReasonKind StopReason, int EnabledMembers, bool IsManaged, bool MayMigrate);
 
 /// <summary>
@@ -41,10 +44,11 @@ internal readonly record struct GroupInput(ReasonKind StopReason, int EnabledMem
 /// </remarks>
 internal sealed class PlanningInput
 {
+    // The cluster-wide facts: the date for rules, whether the replicated state may be outdated, and the held tickets.
     private readonly (long Date, bool IsStale, IReadOnlyList<TicketState> Tickets) _clusterState;
     private readonly IReadOnlyList<TicketConstraint> _ticketConstraints;
 
-    // Indexed by resource times the number of nodes, plus node.
+    // The state of each resource on each node, at the index (resource * number of nodes + node).
     private Copy[] _copies;
 
     public PlanningInput(SchedulerModel model, in Situation situation, LostNodes losses)
@@ -59,7 +63,8 @@ internal sealed class PlanningInput
         _clusterState = (situation.Date, situation.IsStale, situation.Tickets);
         _ticketConstraints = LossPolicies.GetEffectiveConstraints(model.Input.TicketConstraints, situation);
         _copies = new Copy[cluster.Resources.Count * Nodes.Length];
-        // A detached node counts as one under maintenance, so that what depends on its resources keeps running.
+        // A detached node whose resources are known counts as one under maintenance, so that what depends on its
+        // resources keeps running.
         var detached = losses.Spared & situation.Detached.NodesWithKnownResources;
         foreach (var node in cluster.AllNodes)
         {
@@ -76,6 +81,8 @@ internal sealed class PlanningInput
                 _copies[i * Nodes.Length + node.Index] = detached.Contains(node)
                     ? Copy.FromDetachedNode(situation.Detached, cluster.Resources[i], node)
                     : Copy.FromMemberStatus(situation, cluster.Resources[i], node, losses.Fence.Contains(node));
+        // An orphan is a resource that still runs but is no longer configured. The resources that use it must end
+        // before it stops, so they are marked for a restart.
         foreach (var user in OrphanRules.GetRolesToStopFirst(situation, losses.Fence))
             foreach (var node in situation.Members)
             {
@@ -120,6 +127,7 @@ internal sealed class PlanningInput
         return changed;
     }
 
+    /// <summary>Whether both inputs are equal, so that the schedule of one can be reused for the other.</summary>
     public bool IsSameAs(PlanningInput other) =>
         _clusterState == other._clusterState && _copies.SequenceEqual(other._copies)
         && Nodes.SequenceEqual(other.Nodes) && Groups.SequenceEqual(other.Groups)
@@ -140,8 +148,9 @@ internal sealed class PlanningInput
         foreach (var dynamicScore in dynamicScores ?? DynamicScores)
             foreach (var node in dynamicScore.Nodes)
                 locations.Add(Model.ToLocationConstraint(dynamicScore, node));
-        var definitions =
-            Array.ConvertAll(Model.Groups, each => DefineGroup(each, nonMigratingGroups?.Contains(each.Index) == true));
+        var definitions = Array.ConvertAll(
+            Model.Groups,
+            each => DefineGroup(each, isMigrationForbidden: nonMigratingGroups?.Contains(each.Index) == true));
         return configured with
         {
             Resources = PromotableUniqueClones.WrapInstancesInClones(Model.Groups, definitions), Locations = locations,
@@ -166,6 +175,7 @@ internal sealed class PlanningInput
         var isLeaving = situation.Leaving.Contains(node);
         var isUnderMaintenance = situation.Maintenance.Contains(node);
         var ban = ReasonKind.None;
+        // The first reason that applies is reported. Locked is a standby that an operator has locked.
         if ((situation.Standby & situation.Locked).Contains(node)) ban = ReasonKind.Locked;
         else if (situation.Standby.Contains(node)) ban = ReasonKind.Standby;
         else if (isLeaving) ban = ReasonKind.Leaving;
@@ -180,8 +190,10 @@ internal sealed class PlanningInput
     {
         var stop = ReasonKind.None;
         if (!situation.IsWanted[group.Index]) stop = ReasonKind.Disabled;
+        // A failure with "on-fail: stop" on any node keeps the group stopped everywhere.
         else if (!situation.KeptDownOn(group).IsEmpty) stop = ReasonKind.KeptDown;
         var enabledMembers = situation.GetEnabledMemberCount(group);
+        // With "multiple-active: block", a group that runs on several nodes is left alone, as if it were unmanaged.
         var isManaged = situation.IsManaged[group.Index]
             && (group.MultipleActive != MultipleActivePolicy.Block || situation.RunsTwiceOn(group).IsEmpty);
         return new(stop, enabledMembers, isManaged, MigrationLimits.IsAllowed(group, situation));
@@ -204,8 +216,9 @@ internal sealed class PlanningInput
     }
 
     /// <summary>
-    /// Stops the group's members from the given position on. An enabled member gets no role of its own, so that it
-    /// inherits that of a disabled group.
+    /// Disables the group's members from the position <paramref name="enabledCount"/> on. Only the first of them gets
+    /// the target role Stopped, because the later ones cannot run without it. Every other member gets no role of its
+    /// own, so that it inherits Stopped if the whole group is disabled. For a clone, this is applied to its child.
     /// </summary>
     private static ResourceDefinition WithEnabledMembers(ResourceDefinition parent, int enabledCount) => parent with
     {

@@ -11,6 +11,11 @@ namespace Ocf.Resources;
 /// <see cref="PlanningInput"/> adds the current state. Quorum and fencing are not part of placement: see
 /// <see cref="Planner"/> and <see cref="StepGuard"/>.
 /// </summary>
+/// <remarks>
+/// The configuration treats every resource as part of a group. The scheduler has Pacemaker's tree of primitives, groups
+/// and clones, and refers to them by name. In a colocation, the dependent is placed relative to the primary. Rivals are
+/// resources or roles that a mandatory anti-colocation keeps apart.
+/// </remarks>
 internal sealed class SchedulerModel
 {
     public const string CloneSuffix = "-clone";
@@ -24,7 +29,7 @@ internal sealed class SchedulerModel
     private readonly NodeId[] _nodes;
     private readonly ResourceGroup[] _groupByResource;
 
-    // By group: how a constraint names it.
+    // By group: an array with just the scheduler's name for it, which all of its location constraints share.
     private readonly string[][] _constraintNames;
 
     private SchedulerModel(ClusterConfiguration configuration)
@@ -53,11 +58,13 @@ internal sealed class SchedulerModel
 
     public ClusterConfiguration Cluster { get; }
 
+    /// <summary>The nodes, resources and constraints as configured, without any current state.</summary>
     public SchedulerInput Input { get; }
 
     /// <summary>Decides what may run while the replicated state may be outdated.</summary>
     public StaleStatePolicy Stale { get; }
 
+    /// <summary>Returns <see cref="Stale"/>, or the policy that starts nothing if the state is disputed.</summary>
     public StaleStatePolicy GetStalePolicy(in Situation situation) =>
         situation.StateFreshness == StateFreshness.Disputed ? _disputedPolicy : Stale;
 
@@ -105,8 +112,9 @@ internal sealed class SchedulerModel
     public IReadOnlyList<IReadOnlyList<int>> RivalsByResource { get; }
 
     /// <summary>
-    /// The conflicts from anti-colocations that involve a promoted role. Maps the <see cref="StopStep.Index"/> of the
-    /// step that would end a role to the steps that end its rivals.
+    /// The conflicts from mandatory anti-colocations that involve a promoted role. A role is identified by the step
+    /// that ends it: a demotion stands for the promoted role, and a stop for the resource in any role. The key is the
+    /// <see cref="StopStep.Index"/> of a role, and the values are the roles that must not share its node.
     /// </summary>
     public ILookup<int, StopStep> RoleRivals { get; }
 
@@ -133,6 +141,8 @@ internal sealed class SchedulerModel
         string[] resources = dynamicScore.Member < 0
             ? _constraintNames[dynamicScore.Group]
             : [Cluster.Resources[dynamicScore.Member].Id];
+        // NegativeScore marks a score from the configuration, whatever its sign. StaleState marks a score that stands
+        // in for the rules while the attributes that they read may be outdated.
         var admitsResource = Cluster.Properties.SymmetricCluster
             || dynamicScore.Reason.Kind is ReasonKind.NegativeScore or ReasonKind.StaleState;
         var discovery = admitsResource ? LocationConstraint.Always : LocationConstraint.ScoreOnly;
@@ -164,6 +174,7 @@ internal sealed class SchedulerModel
         foreach (var group in configuration.Groups)
         foreach (var node in configuration.AllNodes)
         {
+            // A group is banned from the nodes outside its quorum zone. Elsewhere it has its configured score.
             var (score, reason) = QuorumScopeRules.GetNodesOutsideScope(group, configuration).Contains(node)
                 ? (Score.MinusInfinity, new Reason(ReasonKind.Zone, group.QuorumScope))
                 : (group.Scores[node.Index], new Reason(ReasonKind.NegativeScore));
@@ -194,8 +205,8 @@ internal sealed class SchedulerModel
             })],
             Colocations = [.. configuration.Colocations.Select(each => each with
             {
-                Dependent = GetSchedulerName(configuration, each.Dependent, each.DependentRole > Role.Started),
-                Primary = GetSchedulerName(configuration, each.Primary, each.PrimaryRole > Role.Started),
+                Dependent = GetSchedulerName(configuration, each.Dependent, IsCloneRole(each.DependentRole)),
+                Primary = GetSchedulerName(configuration, each.Primary, IsCloneRole(each.PrimaryRole)),
                 Influence = InstanceLimits.GetInfluence(each, configuration),
             })],
             Orders =
@@ -206,6 +217,9 @@ internal sealed class SchedulerModel
         };
     }
 
+    /// <summary>Whether the role is Unpromoted or Promoted, which only a promotable clone has.</summary>
+    private static bool IsCloneRole(Role role) => role > Role.Started;
+
     private static ClusterOptions BuildOptions(ClusterProperties properties) => new()
     {
         PlacementStrategy = properties.PlacementStrategy, Maintenance = properties.MaintenanceMode,
@@ -214,8 +228,9 @@ internal sealed class SchedulerModel
     };
 
     /// <summary>
-    /// Translates an order for the scheduler. If any one of several resources is enough for what follows, a group among
-    /// them counts by its last step, and the follower is stopped before any of them that also stops.
+    /// Translates an order for the scheduler. A plain order only gets the scheduler's names. An order with two sets
+    /// says that any one of several alternatives is enough for the follower. If it is symmetrical, it also yields one
+    /// optional reverse order for each alternative: if both are stopped, the follower is stopped first.
     /// </summary>
     private static IEnumerable<OrderConstraint> TranslateOrder(
         ClusterConfiguration configuration, OrderConstraint order)
@@ -233,8 +248,11 @@ internal sealed class SchedulerModel
             RequireAll: true,
             Sets: []));
         string[] lastActingIds = [.. alternatives.Resources.Select(GetLastActingResource)];
-        return [order with { Sets =
-            [alternatives with { Resources = lastActingIds }, followerSet with { Resources = [then] }] }, .. stops];
+        var orderWithSets = order with
+        {
+            Sets = [alternatives with { Resources = lastActingIds }, followerSet with { Resources = [then] }],
+        };
+        return [orderWithSets, .. stops];
 
         // A group is represented by the member that acts last: its first one for a stop, otherwise its last one.
         string GetLastActingResource(string id) =>
@@ -251,14 +269,19 @@ internal sealed class SchedulerModel
     /// <param name="namesRole">
     /// The constraint is about a role, which any instance of a unique clone may have, so the whole clone is named.
     /// </param>
-    private static string GetSchedulerName(ClusterConfiguration configuration, string id, bool namesRole = false) =>
-        (namesRole ? PromotableUniqueClones.FindCloneId(configuration, id) : null)
-        ?? (configuration.FindGroup(id) is >= 0 and var group ? GetSchedulerName(configuration.Groups[group]) : id);
+    private static string GetSchedulerName(ClusterConfiguration configuration, string id, bool namesRole = false)
+    {
+        if (namesRole && PromotableUniqueClones.FindCloneId(configuration, id) is { } cloneId) return cloneId;
+        var groupIndex = configuration.FindGroup(id);
+        return groupIndex >= 0 ? GetSchedulerName(configuration.Groups[groupIndex]) : id;
+    }
 
     private static ResourceDefinition Define(ResourceGroup group)
     {
         var members = group.Members.Select((member, i) => Define(member, group, group.GetMemberStickiness(i)));
-        var outer = group.Members.Count == 1 && group.Members[0].Id == group.Id
+        // A resource that stands alone is configured as a group of one member with the same id.
+        var isSingleResource = group.Members.Count == 1 && group.Members[0].Id == group.Id;
+        var outer = isSingleResource
             ? members.First()
             : new ResourceDefinition(ResourceKind.Group, group.Id)
             {
@@ -299,7 +322,8 @@ internal sealed class SchedulerModel
             Settings = new()
             {
                 TargetRole = resource.Started ? null : Role.Stopped,
-                // The group as a whole is allowed to migrate, whenever the situation is right.
+                // Null inherits the group's setting, which PlanningInput switches on whenever the group may migrate. A
+                // member that cannot migrate, in a group whose first member can, must therefore override it.
                 AllowsMigration = group.Members[0].AllowsMigration && !resource.AllowsMigration ? false : null,
                 MigrationThreshold = resource.MigrationThreshold == 0 ? null : resource.MigrationThreshold,
                 IsCritical = resource.IsCritical ? null : false,
@@ -318,7 +342,8 @@ internal sealed class SchedulerModel
     private int[] FindComponents()
     {
         var components = new int[Cluster.Resources.Count];
-        // Begin with one set for each group. The instances of a promotable unique clone share a set.
+        // Begin with one set for each group. The instances of a promotable unique clone are consecutive groups that
+        // share a set, so each but the first joins the set of the resource before it.
         foreach (var group in Groups)
             foreach (var member in group.Members)
                 components[member.Index] = group is { IsPromotable: true, Instance.Number: > 0 }
@@ -328,6 +353,7 @@ internal sealed class SchedulerModel
         foreach (var each in Cluster.Orders)
             foreach (var first in each.Firsts)
                 Union(FindRoot(first), FindRoot(each.Then));
+        // Point every resource directly at its root. One pass is enough, because a parent has the lower index.
         for (var i = 0; i < components.Length; i++) components[i] = components[components[i]];
         return components;
 
@@ -369,8 +395,9 @@ internal sealed class SchedulerModel
         var rivals = configuration.Resources.Select(_ => new List<int>()).ToArray();
         foreach (var each in configuration.Colocations)
         {
-            if (each is not { Score: <= Score.MinusInfinity, DependentRole: <= Role.Started }
-                || each.PrimaryRole > Role.Started) continue;
+            var isMandatoryAntiColocation = each.Score <= Score.MinusInfinity;
+            if (!isMandatoryAntiColocation || IsCloneRole(each.DependentRole) || IsCloneRole(each.PrimaryRole))
+                continue;
             foreach (var one in GetResourceIndexes(configuration, each.Dependent))
             foreach (var other in GetResourceIndexes(configuration, each.Primary))
             {
@@ -391,6 +418,8 @@ internal sealed class SchedulerModel
     /// <summary>Computes <see cref="PrimariesByGroup"/>.</summary>
     private ILookup<int, ResourceGroup> FindPrimaries(ClusterConfiguration cluster)
     {
+        // By group: its direct primaries. A colocation with a clone counts if it is positive and names the promoted
+        // role. Any other colocation counts if it is mandatory.
         var direct = (
             from each in cluster.Colocations
             let primary = Groups[cluster.FindGroupWith(each.Primary)]
@@ -399,11 +428,13 @@ internal sealed class SchedulerModel
                 : each is { PrimaryRole: Role.Promoted, Score: > 0 }
             select (each.Dependent, primary))
             .ToLookup(each => cluster.FindGroupWith(each.Dependent), each => each.primary);
-        // Find the head of each chain by pointer jumping: every pass doubles the distance covered.
+        // The head of a chain is the primary that follows no other group. Find it by pointer jumping: each group
+        // points at its first primary, or at itself, and every pass doubles the distance covered.
         var heads = Groups.Select(group => direct[group.Index].FirstOrDefault(group)).ToArray();
         for (var reach = 1; reach < heads.Length; reach *= 2)
             for (var i = 0; i < heads.Length; i++)
                 heads[i] = heads[heads[i].Index];
+        // Give each group its direct primaries and the head of its chain.
         return direct.SelectMany(each => each.Append(heads[each.Key]), (each, primary) => (each.Key, primary))
             .ToLookup(each => each.Key, each => each.primary);
     }

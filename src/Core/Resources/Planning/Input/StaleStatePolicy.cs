@@ -23,6 +23,7 @@ internal sealed class StaleStatePolicy
     {
         _configuration = configuration;
         _needsCurrentState = new bool[configuration.Groups.Count];
+        // Node health is read from attributes, so a health strategy could forbid the start of any group.
         var restrictsAll = startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None;
         Array.Fill(_needsCurrentState, restrictsAll);
         foreach (var location in configuration.Locations
@@ -31,6 +32,7 @@ internal sealed class StaleStatePolicy
             RequireCurrentState(id);
         foreach (var colocation in configuration.Colocations.Where(ReadsReplicatedAttribute))
             RequireCurrentState(colocation.Dependent);
+        // A ticket that only the promoted role needs cannot forbid a start.
         foreach (var ticket in configuration.Tickets.Where(each => each.Role != Role.Promoted))
             RequireCurrentState(ticket.Resource);
         ReadsAttributes = _needsCurrentState.Contains(true) || configuration.Locations.Any(ReadsReplicatedAttribute)
@@ -40,6 +42,7 @@ internal sealed class StaleStatePolicy
     /// <summary>Whether any resource is placed by attributes, promotion scores or tickets.</summary>
     public bool ReadsAttributes { get; }
 
+    /// <summary>Whether the action may run on stale state. <c>Expect</c> begins a live migration to a node.</summary>
     public bool Allows(AgentAction action, ResourceGroup group) => action switch
     {
         AgentAction.Promote => false,
@@ -49,13 +52,16 @@ internal sealed class StaleStatePolicy
 
     /// <summary>Whether the group lacks a start or a promotion that only current state could allow.</summary>
     public bool IsHoldingBack(ResourceGroup group, in Situation situation) =>
-        IsStartWithheld(group, situation)
-        || (group is { IsPromotable: true, StaysUnpromoted: false } && situation.HomesOf(group).IsEmpty);
+        IsStartWithheld(group, situation) || LacksPromotedInstance(group, situation);
+
+    private static bool LacksPromotedInstance(ResourceGroup group, in Situation situation) =>
+        group is { IsPromotable: true, StaysUnpromoted: false } && situation.HomesOf(group).IsEmpty;
 
     private bool IsStartWithheld(ResourceGroup group, in Situation situation)
     {
         if (!_needsCurrentState[group.Index]) return false;
         var enabled = situation.GetEnabledMemberCount(group);
+        // Members start in order, so the group is complete only if its last enabled member runs.
         return enabled > 0 && situation.Table.RunningOn(group.Members[enabled - 1].Index).IsEmpty;
     }
 
@@ -79,8 +85,9 @@ internal sealed class StaleStatePolicy
     private void RequireCurrentState(string id) => _needsCurrentState[_configuration.FindGroupWith(id)] = true;
 
     /// <summary>
-    /// Whether the constraint could forbid a start. A mere preference cannot, unless it is what admits the resource to
-    /// a node.
+    /// Whether the constraint could forbid a start. That needs a rule which is not only about the promoted role, and
+    /// whose score is negative or is read from an attribute. In an opt-in cluster (one that is not symmetric) a
+    /// positive score counts too, because without it the resource is not admitted to the node.
     /// </summary>
     private bool MayForbidStart(LocationConstraint location) => location.Role != Role.Promoted
         && location.Rules.Any(rule => rule.Role != Role.Promoted

@@ -7,6 +7,13 @@ namespace Ocf.Resources.Scheduling;
 /// primaries and merges the scores of its dependents. Then it keeps running instances on their nodes where possible,
 /// places the others, and finally promotes by promotion score.
 /// </summary>
+/// <remarks>
+/// The clone's primaries are the resources with which it is colocated, and its dependents are those colocated with it.
+/// An instance is a single resource (a primitive) or a group of them. Its target is the node that placement gives it,
+/// and its phase is <c>Open</c> until its placement begins. The instances of an anonymous clone are interchangeable,
+/// whereas those of a unique clone are not. A quirk is a way in which Pacemaker plans differently. All quirks are off
+/// in an Ocf cluster, and on when a Pacemaker configuration is planned for comparison.
+/// </remarks>
 internal sealed class ClonePlacement(
     ClusterState state, Placement placement, ColocationScores colocations, Instance clone)
 {
@@ -22,13 +29,24 @@ internal sealed class ClonePlacement(
 
     // The clone's scores that count for the promoted role; null to use its ordinary scores.
     private int[]? _promotionScores;
+
+    // How many instances have been given a node so far.
     private int _placedCount;
 
     public void Place()
     {
         Invariant.That(clone.Phase == PlacingPhase.Placing);
+        PlacePrimaries();
+        ComputeScores();
+        PlaceInstances();
+        if (_settings.IsPromotable) ChoosePromotedInstances();
+    }
+
+    /// <summary>Places the resources with which the clone, or the bundle that contains it, is colocated.</summary>
+    private void PlacePrimaries()
+    {
         foreach (var colocation in clone.PrimaryColocations) placement.Place(colocation.Primary);
-        // The containers of a bundle go where the bundle is told to go.
+        // The first child of a bundle is the clone of its containers, which obey the bundle's mandatory colocations.
         if (clone.Parent is { } bundle && bundle.Children[0] == clone)
             foreach (var colocation in bundle.PrimaryColocations)
             {
@@ -37,20 +55,31 @@ internal sealed class ClonePlacement(
                 foreach (var child in clone.Children)
                     colocations.ApplyToDependent(colocation, child.Primitives[0].Scores);
             }
+    }
 
+    /// <summary>Adds the preferences of the dependents, and the agents' promotion scores, to the scores.</summary>
+    private void ComputeScores()
+    {
         clone.HasInstancePerNode = _settings.Max >= state.Nodes.Count(
             node => node.IsAvailable && clone.Scores[node.Index] >= 0);
         if (_settings.IsPromotable && !state.HasQuirk(Quirk.FollowersMovePrimary))
             _promotionScores = colocations.GetPromotionScores(clone);
         clone.UpdateBanReasons(default); // Drops the reasons recorded for nodes whose score is not negative.
         colocations.MergeDependentScores(clone);
+        // In Pacemaker, a node is no longer banned if the dependents' preferences outweigh its negative score.
         if (state.HasQuirk(Quirk.FollowersLiftBan))
             foreach (var node in state.Nodes)
                 _isBanned[node.Index] &= clone.Scores[node.Index] < 0;
         if (_settings.IsPromotable) AddPromotionScores();
+    }
+
+    /// <summary>Gives each instance a node, or none, and moves as few running instances as possible.</summary>
+    private void PlaceInstances()
+    {
         var instances = clone.Children.Order(new InstancePlacementComparer(state, clone)).ToList();
         var nodeLimit = _settings.NodeMax;
         clone.PlacingOrder = instances;
+        // In Pacemaker, an instance that cannot stay may take the node of a healthy one.
         var mayDisplace = state.HasQuirk(Quirk.InstancesDisplace);
         var areInterchangeable = !_settings.IsUnique && !mayDisplace;
         // Alternate between keeping the instances that can stay, and placing one that cannot.
@@ -64,7 +93,6 @@ internal sealed class ClonePlacement(
         foreach (var instance in instances) Place(instance, nodeLimit);
         if (state.HasQuirk(Quirk.MovingGroupOverlooked)) EnforceNodeLimit(instances, nodeLimit);
         if (areInterchangeable) SwapTargetsToAvoidMoves(instances);
-        if (_settings.IsPromotable) ChoosePromotedInstances();
     }
 
     /// <summary>Places each unplaced instance that may stay on its current node.</summary>
@@ -157,7 +185,7 @@ internal sealed class ClonePlacement(
             foreach (var extra in instancesOnNode.OrderByDescending(each => RunsOn(each, node)).Skip(nodeLimit))
             foreach (var each in extra.Primitives.Where(Placement.IsManaged))
             {
-                // Compensate for the release of capacity by the next line, so that the load stays.
+                // AssignTo(null) below releases the capacity. Add it once more first, so that the load stays the same.
                 each.Target?.AdjustUsage(each.CapacityNeeds, sign: 1);
                 each.AssignTo(node: null);
                 each.NextRole = Role.Stopped;
@@ -180,6 +208,7 @@ internal sealed class ClonePlacement(
     {
         Invariant.That(nodeLimit > 0);
         var first = instance.Primitives[0];
+        // A bundle's replica (a generated, or implied, resource) has no node to keep unless its container runs.
         if (instance.LeadPrimitive is { Definition.IsImplied: true, IsActive: false }) return null;
         if (Array.Find(instance.Primitives, each => each.IsActive) is not { RunningOn: [var node] }) return null;
         var mayStay = !first.IsFailed && node.IsAvailable && _countByNode[node.Index] < nodeLimit
@@ -213,9 +242,11 @@ internal sealed class ClonePlacement(
         first.NodeToKeep = node;
         Place(instance, nodeLimit);
         if (first.Target is not { } other || other == node) return;
+        // The instance was placed on another node, so remove it from the counts.
         Invariant.That(_countByNode[other.Index] > 0);
         _countByNode[other.Index]--;
         _placedCount--;
+        // Pacemaker lets a cloned group keep a new node on which no instance runs, although it is no longer counted.
         if (MayBeOverlooked(instance) && !RunsOn(clone, other)) return;
         foreach (var (each, role, scores) in snapshot)
         {
@@ -238,6 +269,7 @@ internal sealed class ClonePlacement(
             Array.Find(instance.Primitives, each => each.IsActive && !Placement.IsManaged(each))?.RunningOn[0];
         foreach (var node in state.Nodes)
             if (IsRuledOut(instance, node, nodeLimit, pinnedNode))
+                // The connection to a bundle's container need not run on the container's node, so it is not banned.
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
                 {
                     each.Scores[node.Index] = Score.MinusInfinity;
@@ -246,6 +278,7 @@ internal sealed class ClonePlacement(
 
         foreach (var each in instance.Primitives) placement.Reservations?.Update(each);
         placement.Place(instance);
+        // In Pacemaker, an unmanaged instance beyond clone-max adds nothing to the load of its node.
         if (_placedCount >= _settings.Max && state.HasQuirk(Quirk.SurplusHasNoLoad))
             foreach (var each in instance.Primitives)
                 each.AssignTo(node: null);
@@ -256,6 +289,10 @@ internal sealed class ClonePlacement(
         Invariant.That(_placedCount <= clone.Children.Length);
     }
 
+    /// <summary>
+    /// Whether the instance cannot use the node: the node or the clone is full, the clone is banned there, the instance
+    /// is pinned elsewhere, or it is a bundle's replica whose container is banned there.
+    /// </summary>
     private bool IsRuledOut(Instance instance, Node node, int nodeLimit, Node? pinnedNode)
     {
         if (_countByNode[node.Index] >= nodeLimit || _placedCount >= _settings.Max || _isBanned[node.Index])
@@ -281,9 +318,9 @@ internal sealed class ClonePlacement(
     }
 
     /// <summary>
-    /// Returns the promotion score that the agent has reported on a node. Instances of an anonymous clone share one
-    /// attribute, which counts for the instance on that node. The score on a node where the clone was never probed does
-    /// not count for an instance that is known elsewhere.
+    /// Returns the promotion score that the agent has reported on a node; null if none counts for this instance. The
+    /// instances of an anonymous clone share one score per node. An instance that has been probed somewhere, and does
+    /// not run on this node, therefore gets no score if another instance runs here or the clone was never probed here.
     /// </summary>
     private int? GetAgentScore(Instance instance, Node node)
     {
@@ -318,6 +355,7 @@ internal sealed class ClonePlacement(
             if (first.Target is not { } node) continue;
             var hasRoom =
                 promotedByNode[node.Index] < _settings.PromotedNodeMax && promotedCount < _settings.PromotedMax;
+            // An unmanaged instance keeps its current role, and counts against the limits if that is promoted.
             var isPromoted = Placement.IsManaged(first)
                 ? node.IsAvailable && instance.PromotionScore >= 0 && hasRoom && MayPromote(instance)
                 : first.Role == Role.Promoted;
@@ -359,9 +397,11 @@ internal sealed class ClonePlacement(
         foreach (var (preferred, value, _) in first.PromotionPreferences)
             if (preferred == node)
                 score = Score.Add(score, value);
+        // A mandatory colocation of the promoted role with this node overrides a negative score, but not a ban.
         if (score is < 0 and > Score.MinusInfinity && colocations.IsPromotionBoundTo(first, node))
             return Score.Infinity;
         if (score < 0) return score;
+        // In Pacemaker, a colocation of the promoted role also outweighs the clone's own preference for a node.
         var colocationsRank = state.HasQuirk(Quirk.ColocationRanksPromotion);
         if (colocationsRank && colocations.IsPromotionBoundTo(first, node)) score = Score.Infinity;
         if (colocationsRank)

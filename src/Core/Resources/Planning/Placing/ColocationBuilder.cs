@@ -6,6 +6,11 @@ namespace Ocf.Resources.Scheduling;
 /// Turns constraints, resource sets, groups and containers into pairwise <see cref="Colocation"/> records, and attaches
 /// each to its two instances.
 /// </summary>
+/// <remarks>
+/// In a colocation, the dependent is placed relative to the primary. Nodes with the same value of its attribute count
+/// as one place, so <c>#uname</c>, the node's name, means the same node. If a colocation influences, the dependent's
+/// preferences also affect where the primary is placed.
+/// </remarks>
 internal sealed class ColocationBuilder(ClusterState state)
 {
     public void AddAll()
@@ -76,6 +81,10 @@ internal sealed class ColocationBuilder(ClusterState state)
         }
     }
 
+    /// <summary>
+    /// Colocates one set with the next. A sequential set is a chain already, so only one end of it is linked: the first
+    /// of the dependents, or the last of the primaries.
+    /// </summary>
     private void AddBetweenSets(ColocationConstraint constraint, ResourceSet dependents, ResourceSet primaries)
     {
         Invariant.That(dependents != primaries);
@@ -96,7 +105,7 @@ internal sealed class ColocationBuilder(ClusterState state)
     {
         Invariant.That(Math.Abs(score) <= Score.Infinity);
         if (score == 0) return;
-        // Only one of the two sides may stand for several resources.
+        // An id may stand for several resources. The colocation is ignored if the ids of both sides do.
         var dependents = state.Resolve(dependent);
         var primaries = state.Resolve(primary);
         if (dependents.Length > 1 && primaries.Length > 1) return;
@@ -111,7 +120,8 @@ internal sealed class ColocationBuilder(ClusterState state)
     }
 
     /// <summary>
-    /// Returns the role that matters for a colocation. It is unknown for a resource that is never promoted.
+    /// Returns the role that matters for a colocation. <c>Unknown</c> means any role, and is returned for a resource
+    /// that is never promoted, and in place of <c>Started</c>.
     /// </summary>
     private static Role GetEffectiveRole(Instance resource, Role role)
     {

@@ -8,6 +8,12 @@ namespace Ocf.Resources.Scheduling;
 /// of its dependents are merged into its own, recursively and scaled by each colocation's score, so that it prefers
 /// nodes where they can run.
 /// </summary>
+/// <remarks>
+/// The dependent of a colocation is placed relative to its primary, whose nodes are called hosts. A colocation is
+/// mandatory if its score is plus or minus infinity, and optional otherwise. A bundle is a set of replicas, each with a
+/// container and a connection resource through which a member reaches that container. A quirk is a way in which
+/// Pacemaker plans differently; all quirks are off in an Ocf cluster.
+/// </remarks>
 internal sealed class ColocationScores(ClusterState state)
 {
     /// <summary>
@@ -37,13 +43,15 @@ internal sealed class ColocationScores(ClusterState state)
                 break;
             }
 
+            // The colocations of a group or bundle apply only to its first child.
             if (outer.Kind is ResourceKind.Group or ResourceKind.Bundle && outer.Children[0] != inner) break;
             colocations = colocations.Concat(Enumerable.Reverse(outer.PrimaryColocations));
             inner = outer;
         }
 
-        // Among colocations with the same primary, those of a group or clone come first, in order, and then the
-        // primitive's own, in reverse.
+        // Sort by the primary: highest priority first, then bundles, clones, groups and primitives, then by id. The
+        // sort is stable, so the two reversals decide among colocations with the same primary: those of a group or
+        // clone come first, in their order, and then the primitive's own, in reverse.
         return colocations.Reverse().OrderByDescending(colocation => colocation.Primary.Priority)
             .ThenByDescending(colocation => colocation.Primary.Kind)
             .ThenBy(colocation => colocation.Primary.Id, StringComparer.Ordinal);
@@ -91,6 +99,7 @@ internal sealed class ColocationScores(ClusterState state)
         // An optional positive colocation has no effect on a clone that has an instance for every node.
         if (colocation.Dependent.HasInstancePerNode && colocation.DependentRole != Role.Promoted
             && colocation.Score is > 0 and < Score.Infinity) return;
+        // Pacemaker applies an optional colocation with a clone once for each instance, even for a stopped one.
         if (state.HasQuirk(Quirk.EachInstanceCounts) && isDroppable && Math.Abs(colocation.Score) < Score.Infinity
             && colocation is { Primary.Clone: not null, PrimaryRole: Role.Unknown })
         {
@@ -101,18 +110,21 @@ internal sealed class ColocationScores(ClusterState state)
         }
 
         var hosts = GetPrimaryHosts(colocation).Select(host => GetEffectiveHost(colocation.Dependent, host)).ToList();
-        // Any member can hold the connection to a bundle's replica, so the colocation becomes a mere preference.
-        // Without its container the connection cannot start anyway.
-        if (colocation is { Dependent: { RemoteNode: not null, Parent.Definition.IsImplied: true } }
-            and { Primary.Target: not { IsRemote: true } })
+        // Any member can hold the connection to a bundle's replica, so the colocation of that connection with its
+        // container becomes a mere preference, unless the container is on a remote node. Without its container the
+        // connection cannot start anyway.
+        var isReplicaConnection = colocation.Dependent is { RemoteNode: not null, Parent.Definition.IsImplied: true };
+        if (isReplicaConnection && colocation.Primary.Target is not { IsRemote: true })
         {
             colocation = colocation with { Score = ConnectionAffinity };
             isDroppable = false;
         }
+        // An optional colocation that cannot be dropped has no effect while its primary runs nowhere.
         if (hosts.Count == 0 && !isDroppable && colocation.Score < Score.Infinity) return;
         if (hosts.Count == 0 && colocation.Score > 0)
         {
-            // The primary runs nowhere, so every node loses the score.
+            // The primary runs nowhere, so every node loses the score. Undo that if the colocation is optional and
+            // has removed the last usable node.
             var before = (int[])scores.Clone();
             foreach (var node in state.Nodes)
                 scores[node.Index] = Score.Add(scores[node.Index], -colocation.Score);
@@ -138,6 +150,7 @@ internal sealed class ColocationScores(ClusterState state)
         }
     }
 
+    /// <summary>Whether the colocation is with a clone's promoted role or, in Pacemaker, its unpromoted one.</summary>
     private bool FollowsRoleOfClone(Colocation colocation)
     {
         if (colocation.Primary.Clone is null) return false;
@@ -186,6 +199,7 @@ internal sealed class ColocationScores(ClusterState state)
         if (instance is { Parent: null, DependentColocations: [] }) return;
         var dependents = instance.IsPrimitive ? GetDependentColocations(instance) : instance.DependentColocations;
         foreach (var colocation in dependents)
+            // A clone does not make way for the resources that avoid it, so only positive colocations count for it.
             if (HasInfluence(colocation, instance) && (instance.Clone is null || colocation.Score > 0))
                 MergeDependent(colocation, instance.Scores, sign: 1, depth: 0, owner: instance);
     }
@@ -218,6 +232,7 @@ internal sealed class ColocationScores(ClusterState state)
                 MergeDependent(colocation, scores, sign: 1, depth: 0);
         // A dependent that may not run there is no reason against the promotion.
         var sum = Math.Max(0, Score.Add(score, scores[node.Index]));
+        // Reuse the array for the opposite direction: the colocations in which the promoted role is the dependent.
         Array.Clear(scores);
         foreach (var colocation in (instance.EnclosingClone ?? instance).PrimaryColocations)
             if (colocation.DependentRole == Role.Promoted)
@@ -242,6 +257,7 @@ internal sealed class ColocationScores(ClusterState state)
         state.HasQuirk(Quirk.ColocationRanksPromotion)
         && colocation is
             { Primary.Clone: not null, PrimaryRole: not Role.Promoted, Dependent.Clone.IsInterleaved: false };
+
     /// <summary>
     /// Adds the scaled scores of the colocation's dependent to the given scores, and recursively those of its own
     /// dependents.
@@ -254,6 +270,7 @@ internal sealed class ColocationScores(ClusterState state)
     {
         Invariant.That(sign is 1 or -1);
         var dependent = GetFirstMember(colocation.Dependent);
+        // IsMergingScores is set further up the recursion if the colocations form a cycle.
         if (dependent.IsMergingScores || depth > MaxMergeDepth) return;
         var merged = (int[])scores.Clone();
         foreach (var node in state.Nodes)
@@ -263,7 +280,8 @@ internal sealed class ColocationScores(ClusterState state)
         dependent.IsMergingScores = true;
         merged.CopyTo(scores, 0);
         owner?.UpdateBanReasons(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
-        // Dependents of a group as a whole are merged when the group is placed, unless it has one member.
+        // If the dependent is a group, its first member stands for it here. The dependents of the group as a whole are
+        // merged when the group is placed, so remember the group in order to skip them, unless it has one member.
         if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) group = colocation.Dependent;
         var isInEnteredGroup = group is not null && dependent.Parent == group;
         var nestedColocations = dependent.IsPrimitive && !isInEnteredGroup
@@ -307,6 +325,7 @@ internal sealed class ColocationScores(ClusterState state)
     public static int Scale(int dependentScore, int colocationScore)
     {
         Invariant.That(Math.Abs(dependentScore) <= Score.Infinity);
+        // That a dependent avoids both the node and the primary is no reason for the primary to go there.
         if (dependentScore == 0 || (dependentScore < 0 && colocationScore < 0)) return 0;
         if (Math.Abs(colocationScore) >= Score.Infinity) return colocationScore > 0 ? dependentScore : -dependentScore;
         // Pacemaker rounds a result of zero towards the sign of the colocation, even if the dependent avoids the node.
@@ -341,7 +360,8 @@ internal sealed class ColocationScores(ClusterState state)
         Invariant.That(role != Role.Started);
         if (primary is { Kind: ResourceKind.Bundle, Children: [var replicas, ..] })
         {
-            // The resource inside the bundle has the role, and its container has the node.
+            // The bundle's first child holds the replicas, whose containers have the nodes. Its later children are the
+            // clones of the resources inside the containers, and those have the roles.
             foreach (var replica in replicas.Children)
             {
                 if (GetFirstMember(replica) is not { Target: { } host, IsBlocked: false }) continue;

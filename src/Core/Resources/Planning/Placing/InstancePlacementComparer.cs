@@ -6,6 +6,10 @@ namespace Ocf.Resources.Scheduling;
 /// Sorts the instances of a clone into the order in which they get their nodes: those that cannot be moved come first,
 /// then those with the best promotion scores, then those that may stay on their nodes; those that must move come last.
 /// </summary>
+/// <remarks>
+/// An instance is compared by its lead primitive: its first resource, or the container of a bundle's replica. Comparing
+/// left with right sorts false and low values first, and comparing right with left sorts true and high values first.
+/// </remarks>
 internal sealed class InstancePlacementComparer(ClusterState state, Instance clone) : IComparer<Instance>
 {
     // The ranks: an instance may stay on its node, has no usable node, or has a negative score where it runs.
@@ -13,6 +17,7 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
     private const int NoUsableNode = 1;
     private const int BannedFromNode = 2;
 
+    // True only when planning as Pacemaker does, which places the instances on a banned or leaving node last.
     private readonly bool _placesBannedLast = state.HasQuirk(Quirk.UnwantedInstancesLast);
 
     public int Compare(Instance? left, Instance? right)
@@ -20,7 +25,7 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
         Invariant.That(left?.Parent == clone && right?.Parent == clone);
         var leftLead = left.LeadPrimitive;
         var rightLead = right.LeadPrimitive;
-        // Each criterion breaks the ties of the previous one. False sorts before true.
+        // Each criterion breaks the ties of the previous one.
         var order = MayBePlacedLater(leftLead).CompareTo(MayBePlacedLater(rightLead));
         if (order == 0 && !MayBePlacedLater(leftLead)) order = left.IsOrphan.CompareTo(right.IsOrphan);
         if (order == 0) order = (GetRank(leftLead) == BannedFromNode).CompareTo(GetRank(rightLead) == BannedFromNode);
@@ -28,6 +33,7 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
         if (order == 0) order = GetRank(leftLead).CompareTo(GetRank(rightLead));
         if (order == 0 && GetRank(leftLead) == NoUsableNode)
         {
+            // Both need a new node. Healthy before failed, then the best score on any node, then active, then online.
             order = MustRecover(leftLead).CompareTo(MustRecover(rightLead));
             if (order == 0) order = GetBestScore(rightLead).CompareTo(GetBestScore(leftLead));
             if (order == 0) order = rightLead.IsActive.CompareTo(leftLead.IsActive);
@@ -38,6 +44,7 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
 
         if (order == 0 && GetRank(leftLead) != NoUsableNode)
         {
+            // Both run on a node. The one on the node that the clone prefers comes first, then the healthy one.
             var leftNode = leftLead.RunningOn[0];
             var rightNode = rightLead.RunningOn[0];
             order = clone.Scores[rightNode.Index].CompareTo(clone.Scores[leftNode.Index]);
@@ -48,8 +55,8 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
     }
 
     /// <summary>
-    /// Whether the instance may be placed later. One that cannot be moved claims its node first. In Pacemaker a failed
-    /// stop does not count for that.
+    /// Whether the instance may be placed later. One that cannot be moved, because it is unmanaged, claims its node
+    /// first. Pacemaker makes an exception for an instance that a failure blocks on a node from which it is banned.
     /// </summary>
     private bool MayBePlacedLater(Instance instance) => Placement.IsManaged(instance)
         || (_placesBannedLast && instance.IsBlocked && instance.Parent == clone && GetRank(instance) == BannedFromNode);
@@ -62,7 +69,8 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
     };
 
     /// <summary>
-    /// Whether a failed instance needs recovery. One on a node that will be fenced does not, because fencing stops it.
+    /// Whether a failed instance needs recovery. One on an unclean node does not, because fencing stops it. Nor does
+    /// one that may stay on a node that is still joining (pending).
     /// </summary>
     private static bool MustRecover(Instance instance) =>
         instance is { IsFailed: true, RunningOn: [{ IsUnclean: false } node, ..] }

@@ -6,6 +6,7 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>
 /// Chooses the node with the best score for a primitive. Ties are broken by health, free capacity, load, and name.
 /// </summary>
+/// <remarks>A primitive is a single resource, as opposed to a group or a clone.</remarks>
 internal sealed class NodeSelector(ClusterState state)
 {
     // The available nodes without a negative score, for the current primitive. The list is reused between calls.
@@ -20,6 +21,7 @@ internal sealed class NodeSelector(ClusterState state)
             if (instance.Scores[node.Index] >= 0 && node.IsAvailable)
                 _candidates.Add(node);
         var nodes = _candidates;
+        // NodeToKeep is set for a running instance of a clone that should not change places with another instance.
         if (instance.NodeToKeep is { } currentNode && MayStayOn(instance, currentNode)) return currentNode;
         if (state.Options.CountsCapacity) nodes = FilterByCapacity(instance, reservations);
         Node? best = null;
@@ -42,6 +44,7 @@ internal sealed class NodeSelector(ClusterState state)
     /// <summary>Returns the candidates with enough capacity, and records the lack of it for the others.</summary>
     private List<Node> FilterByCapacity(Instance instance, CapacityReservations? reservations)
     {
+        // Leave out the nodes whose free capacity is reserved for resources that already run there.
         var free = _candidates.FindAll(node => reservations?.WouldDisplace(instance, node) != true);
         free = Utilization.SelectNodes(instance, free, state.HasQuirk(Quirk.CompanionsAreTransitive));
         foreach (var node in _candidates.Except(free)) instance.RecordBanReason(node, new(ReasonKind.Capacity));
@@ -49,8 +52,8 @@ internal sealed class NodeSelector(ClusterState state)
     }
 
     /// <summary>
-    /// Returns the node of the instance's first copy. A resource that needs no fencing ignores copies on nodes to be
-    /// fenced.
+    /// Returns the first node on which the instance runs, or null. If the resource may start without waiting for
+    /// fencing, the nodes that are to be fenced do not count.
     /// </summary>
     private static Node? FindCurrentNode(Instance instance) => instance.NeedsFencing
         ? instance.RunningOn.FirstOrDefault()
@@ -65,6 +68,7 @@ internal sealed class NodeSelector(ClusterState state)
         return true;
     }
 
+    /// <summary>Whether the node is degraded, and the resource does not run there already.</summary>
     private static bool IsLastChoice(Instance instance, Node node) =>
         node.IsDegraded && !instance.RunningOn.Contains(node);
 
@@ -76,6 +80,7 @@ internal sealed class NodeSelector(ClusterState state)
         if (order == 0) order = IsLastChoice(instance, left).CompareTo(IsLastChoice(instance, right));
         if (order == 0 && state.Options.PlacementStrategy == PlacementStrategy.Balanced)
             order = Utilization.CompareFreeCapacity(left, right);
+        // The minimal strategy fills the nodes in the order of their names, and so ignores their load.
         if (order == 0 && state.Options.PlacementStrategy == PlacementStrategy.Minimal)
             return string.CompareOrdinal(left.Name, right.Name);
         if (order == 0) order = left.Load.CompareTo(right.Load);

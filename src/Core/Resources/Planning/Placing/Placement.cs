@@ -10,7 +10,10 @@ namespace Ocf.Resources.Scheduling;
 /// This folder chooses a node for each instance. <c>Preferences</c> computes the initial scores,
 /// <c>ColocationScores</c> and <c>TicketRules</c> adjust them, and <c>NodeSelector</c> picks the best node.
 /// <c>Placement</c> directs this work, and leaves clones to <c>ClonePlacement</c>. <c>Utilization</c> and
-/// <c>CapacityReservations</c> account for capacity.
+/// <c>CapacityReservations</c> account for capacity. The primaries of a resource are those with which it is colocated.
+/// A primitive is a single resource. A remote node is reached through a connection resource, which runs on a member; a
+/// guest is a remote node that lives in a container resource. A null <c>Target</c> after placement means that the
+/// resource is to run nowhere.
 /// </remarks>
 internal sealed class Placement(ClusterState state)
 {
@@ -36,6 +39,7 @@ internal sealed class Placement(ClusterState state)
             if (connection.Container is { } container) Place(container);
             Place(connection);
             node.CancelFencingIfReachable();
+            // A failed connection that no member can run leaves the remote node out of reach.
             if (connection is { Target: null, IsFailed: true, Container: null })
                 RemoteNodes.FenceAfterConnectionFailure(state, connection);
             if (IsLostWithResources(node, connection))
@@ -54,9 +58,12 @@ internal sealed class Placement(ClusterState state)
     /// </summary>
     private bool IsLostWithResources(Node node, Instance connection)
     {
-        if (connection is not { Target: null, IsActive: true } || !state.Options.FencingEnabled) return false;
-        if (!Array.TrueForAll(connection.RunningOn, host => host.IsUnclean) || !MayRunAnything(node)) return false;
-        return connection is not { Container: not null, RunningOn: [{ IsOnline: true }] };
+        var isActiveWithoutTarget = connection is { Target: null, IsActive: true };
+        if (!isActiveWithoutTarget || !state.Options.FencingEnabled) return false;
+        var areAllHostsUnclean = Array.TrueForAll(connection.RunningOn, host => host.IsUnclean);
+        if (!areAllHostsUnclean || !MayRunAnything(node)) return false;
+        var isGuestOnOnlineHost = connection is { Container: not null, RunningOn: [{ IsOnline: true }] };
+        return !isGuestOnOnlineHost;
     }
 
     private bool MayRunAnything(Node node) => Array.Exists(
@@ -93,7 +100,8 @@ internal sealed class Placement(ClusterState state)
         var roleColocationsPlace = state.HasQuirk(Quirk.RoleColocationsPlace);
         foreach (var colocation in ColocationScores.GetPrimaryColocations(instance))
         {
-            // A colocation of the promoted role does not affect where the instance runs, except by this quirk.
+            // A colocation of the promoted role does not affect where the instance runs. Pacemaker differs (the quirk):
+            // it obeys a finite negative one, and ignores a positive colocation of the unpromoted role.
             var appliesByQuirk = roleColocationsPlace && colocation.Score is < 0 and > Score.MinusInfinity;
             if (colocation.DependentRole == Role.Promoted && !appliesByQuirk) continue;
             if (roleColocationsPlace && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
@@ -115,6 +123,7 @@ internal sealed class Placement(ClusterState state)
         Invariant.That(instance.Phase == PlacingPhase.Placing);
         var mustStop = instance.NextRole == Role.Stopped || state.Options.StopAll || instance.IsOrphan
             || instance.Settings.TargetRole == Role.Stopped;
+        // An unmanaged resource stays where it is.
         if (!IsManaged(instance)) return instance.RunningOn.FirstOrDefault();
         if (state.Options.StopAll)
             foreach (var node in state.Nodes)
@@ -124,6 +133,7 @@ internal sealed class Placement(ClusterState state)
         return instance.BundleNode ?? _nodeSelector.SelectBest(instance, Reservations);
     }
 
+    /// <summary>Whether the cluster may act on the resource: it is managed, and on no node under maintenance.</summary>
     public static bool IsManaged(Instance instance) =>
         instance.IsManaged && !Array.Exists(instance.RunningOn, node => node.IsUnderMaintenance);
 }

@@ -6,6 +6,12 @@ namespace Ocf.Resources.Scheduling;
 /// Computes the initial score of every resource on every node from location constraints, stickiness and node health.
 /// The scheduler applies these scores before placement begins.
 /// </summary>
+/// <remarks>
+/// In an opt-in cluster (one that is not symmetric) a resource runs only on the nodes to which a location constraint
+/// admits it. Discovery is a constraint's setting for probes; with exclusive discovery, the resource is probed and may
+/// run only on the nodes of such constraints. A connection is the resource through which a member reaches a remote
+/// node, and an implied resource is generated rather than configured, as the parts of a bundle are.
+/// </remarks>
 internal sealed class Preferences(ClusterState state)
 {
     private readonly bool _hasRemoteNodes = state.Nodes.Exists(node => node.IsRemote);
@@ -45,9 +51,11 @@ internal sealed class Preferences(ClusterState state)
             && instance.Clone is not { HasNamedInstances: true };
         foreach (var node in state.Nodes)
         {
-            // A guest's implicit connection resource follows its container, so no constraint has to admit it.
-            if (isOptIn && instance.DiscoveryModes[node.Index] == DiscoveryMode.None
-                && instance is not { Definition.IsImplied: true, RemoteNode: not null })
+            // The discovery mode is None if no constraint has admitted the resource to the node. A guest's implied
+            // connection follows its container, so no constraint has to admit it.
+            var isAdmitted = instance.DiscoveryModes[node.Index] != DiscoveryMode.None;
+            var isImpliedConnection = instance is { Definition.IsImplied: true, RemoteNode: not null };
+            if (isOptIn && !isAdmitted && !isImpliedConnection)
                 instance.AddScore(node, Score.MinusInfinity, new(ReasonKind.NotAdmitted));
             if (instance.HasExclusiveDiscovery && instance.DiscoveryModes[node.Index] != DiscoveryMode.Exclusive)
                 instance.AddScore(node, Score.MinusInfinity, new(ReasonKind.Discovery));
@@ -75,6 +83,7 @@ internal sealed class Preferences(ClusterState state)
                 foreach (var node in state.Nodes)
                 {
                     if (!IsRuleSatisfied(rule, instance, node)) continue;
+                    // Both the rule and the constraint may name a role. The higher one wins, and Promoted is highest.
                     var role = rule.Role > constraint.Role ? rule.Role : constraint.Role;
                     Apply(constraint, role, instance, node, GetRuleScore(rule, node));
                 }
@@ -149,6 +158,7 @@ internal sealed class Preferences(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         foreach (var node in state.Nodes)
         {
+            // A resource inside a bundle can run only on the guest node of its own container.
             var isExcluded = instance.BundleNode is { } home ? node != home : !CanHost(node, instance);
             if (isExcluded) instance.Scores[node.Index] = Score.MinusInfinity;
         }

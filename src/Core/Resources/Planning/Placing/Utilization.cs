@@ -20,6 +20,7 @@ internal static class Utilization
         Invariant.That(instance.IsPrimitive);
         var fitting = nodes.FindAll(node => Fits(instance.CapacityNeeds, node));
         var companions = FindCompanions(instance, isTransitive);
+        // The companions include the instance itself, so a count of one means that nothing has to run with it.
         if (companions.Count == 1 || fitting.Count == 0) return fitting;
         var needs = new SortedDictionary<string, int>(StringComparer.Ordinal);
         foreach (var (name, amount) in companions.SelectMany(each => each.CapacityNeeds))
@@ -32,7 +33,7 @@ internal static class Utilization
         var roomiest = fitting.MinBy(node => node, Comparer<Node>.Create(CompareFreeCapacity));
         var roomiestNodes = fitting.FindAll(node => roomiest is not null && CompareFreeCapacity(node, roomiest) == 0);
         if (!isTransitive || roomiestNodes.MinBy(GetHashSlot) is not { } first) return roomiestNodes;
-        // Pacemaker only prefers that node, so a better score wins.
+        // Pacemaker only prefers the first of the roomiest nodes. If another node scores higher, all stay candidates.
         return fitting.Exists(node => instance.Scores[node.Index] > instance.Scores[first.Index])
             ? fitting
             : fitting.FindAll(node => node == first);
@@ -57,9 +58,9 @@ internal static class Utilization
     }
 
     /// <summary>
-    /// Returns the instance, the rest of its group, and the resources directly colocated with either, leaving out
-    /// others that are placed already. With <paramref name="isTransitive"/> it follows colocations transitively and
-    /// stops at clones, as Pacemaker does.
+    /// Returns the resources that need room on the same node: the instance, the rest of its group, and the resources
+    /// directly colocated with either. Of a clone, one instance counts. Resources that are placed already are left out.
+    /// With <paramref name="isTransitive"/> it follows colocations transitively and stops at clones, as Pacemaker does.
     /// </summary>
     private static List<Instance> FindCompanions(Instance instance, bool isTransitive)
     {

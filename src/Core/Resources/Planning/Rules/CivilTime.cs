@@ -52,6 +52,7 @@ internal readonly struct CivilTime
     {
         if (FromOrdinalDate(year, day: 4) is not { } january4 || day is < 1 or > 7) return null;
         var start = january4 + (7L * (week - 1) + day - new CivilTime(january4).WeekDay) * SecondsPerDay;
+        // A week number that the year does not have leads into another year.
         return new CivilTime(start).WeekYear == year ? start : null;
     }
 
@@ -73,6 +74,7 @@ internal readonly struct CivilTime
     {
         Invariant.That(Month is > 0 and <= 12);
         foreach (var (name, (min, max)) in specification.Ranges)
+            // A range with an unknown name is ignored.
             if (GetPart(name) is { } part && (part < min || part > max))
                 return false;
         return true;
@@ -83,12 +85,19 @@ internal readonly struct CivilTime
     public long AddDuration(ReadOnlySpan<int> parts)
     {
         Invariant.That(parts.Length == 7);
-        var months = Month - 1 + parts[1];
-        var year = Year + parts[0] + months / 12;
-        var month = months % 12 + 1;
-        var day = GetDaysSince1970(year, month, Math.Min(MonthDay, GetMonthLengths(year)[month - 1])) + 7L * parts[2]
-            + parts[3];
-        return day * SecondsPerDay + _secondOfDay + 3600L * parts[4] + 60L * parts[5] + parts[6];
+        var years = parts[0];
+        var months = parts[1];
+        var weeks = parts[2];
+        var days = parts[3];
+        var hours = parts[4];
+        var minutes = parts[5];
+        var seconds = parts[6];
+        var monthsSinceJanuary = Month - 1 + months;
+        var year = Year + years + monthsSinceJanuary / 12;
+        var month = monthsSinceJanuary % 12 + 1;
+        var monthDay = Math.Min(MonthDay, GetMonthLengths(year)[month - 1]);
+        var day = GetDaysSince1970(year, month, monthDay) + 7L * weeks + days;
+        return day * SecondsPerDay + _secondOfDay + 3600L * hours + 60L * minutes + seconds;
     }
 
     /// <summary>Returns the value of a <c>date-spec</c> field, or null if there is no field of that name.</summary>
@@ -123,8 +132,10 @@ internal readonly struct CivilTime
     private static long GetFirstDayOfYear(long year)
     {
         var precedingYears = year - 1;
-        return precedingYears * 365 + FloorDivide(precedingYears, divisor: 4) - FloorDivide(
-            precedingYears, divisor: 100) + FloorDivide(precedingYears, divisor: 400) - DaysBefore1970;
+        // Every fourth year is a leap year, except those centuries that are not divisible by 400.
+        var leapDays = FloorDivide(precedingYears, divisor: 4) - FloorDivide(precedingYears, divisor: 100)
+            + FloorDivide(precedingYears, divisor: 400);
+        return precedingYears * 365 + leapDays - DaysBefore1970;
     }
 
     private static (int Year, int Month, int Day) GetDateOfDay(long day)
@@ -145,9 +156,11 @@ internal readonly struct CivilTime
         return ((int)year, month + 1, remainingDays + 1);
     }
 
-    private static int[] GetMonthLengths(long year) =>
-        [31, GetFirstDayOfYear(year + 1) - GetFirstDayOfYear(year) == 366 ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30,
-            31];
+    private static int[] GetMonthLengths(long year)
+    {
+        var isLeapYear = GetFirstDayOfYear(year + 1) - GetFirstDayOfYear(year) == 366;
+        return [31, isLeapYear ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
+    }
 
     private static long GetDaysSince1970(int year, int month, int day) =>
         GetFirstDayOfYear(year) + GetMonthLengths(year).Take(month - 1).Sum() + day - 1;

@@ -114,6 +114,7 @@ internal static class DateConditionSyntax
                 CivilTime.FromDateTime(year: 1970, month: 1, day: 1, hour, minute, second),
             _ => null,
         };
+        // The sum is null if the day or the time is invalid.
         return dayStart + secondOfDay;
     }
 
@@ -124,6 +125,7 @@ internal static class DateConditionSyntax
     public static long? ParseDay(string text)
     {
         var parts = text.Split('-');
+        // A part that is no number, such as "W52", becomes null.
         return Array.ConvertAll(parts, ParseNumber) switch
         {
             [{ } year, { } month, { } day] => CivilTime.FromDateTime(year, month, day, hour: 0, minute: 0, second: 0),

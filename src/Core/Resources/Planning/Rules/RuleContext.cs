@@ -13,10 +13,13 @@ namespace Ocf.Resources.Scheduling;
 /// </remarks>
 internal readonly record struct RuleContext(long Now)
 {
+    /// <summary>The attributes of the node for which the rule is evaluated.</summary>
     public Values NodeAttributes { get; init; }
 
+    /// <summary>The resource's parameters, with which a condition may compare a node attribute.</summary>
     public Values Parameters { get; init; }
 
+    /// <summary>The resource's meta attributes, with which a condition may compare a node attribute.</summary>
     public Values Meta { get; init; }
 
     public ResourceDefinition? Resource { get; init; }
@@ -70,6 +73,7 @@ internal readonly record struct RuleContext(long Now)
         "gt" => Now > date.Start,
         "lt" => Now < date.End,
         "date_spec" => date.Specification is { } parts && new CivilTime(Now).Matches(parts),
+        // What remains is "in_range", in which a missing bound is open.
         _ => (date.Start is null || Now >= date.Start) && (date.End is null || Now <= date.End),
     };
 
@@ -113,10 +117,12 @@ internal readonly record struct RuleContext(long Now)
             && decimal.TryParse(left, NumberStyles.Float, CultureInfo.InvariantCulture, out var leftNumber)
             && decimal.TryParse(right, NumberStyles.Float, CultureInfo.InvariantCulture, out var rightNumber))
         {
-            return type == "number" ? leftNumber.CompareTo(rightNumber) : decimal.Truncate(leftNumber)
-                .CompareTo(decimal.Truncate(rightNumber));
+            return type == "number"
+                ? leftNumber.CompareTo(rightNumber)
+                : decimal.Truncate(leftNumber).CompareTo(decimal.Truncate(rightNumber));
         }
 
+        // Strings, and numbers that cannot be parsed, are compared as text.
         return string.Compare(left, right, StringComparison.OrdinalIgnoreCase);
     }
 

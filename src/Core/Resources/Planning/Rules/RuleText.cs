@@ -91,6 +91,7 @@ public static class RuleText
             return ParseOr(tokens) is { } inner && tokens.TryDequeue(out var end) && end == ")" ? inner : null;
         if (first is "date" or "date-spec")
             return DateConditionSyntax.Parse(first, tokens) is { } date ? CreateRule(any: false, [date]) : null;
+        // What remains is "defined ATTRIBUTE", "not_defined ATTRIBUTE", or a comparison.
         if (first == ")" || !tokens.TryDequeue(out var second) || second == ")") return null;
         if (first is "defined" or "not_defined")
             return CreateRule(any: false, [new AttributeCondition(second, first, null, Type: "", Source: "")]);

@@ -73,11 +73,16 @@ internal sealed class ClusterSchedule
 
     private SchedulerModel Model => Input.Model;
 
-    /// <summary>The schedule by Pacemaker's rules, if this one is a <see cref="PlacementOptimizer"/>.</summary>
+    /// <summary>
+    /// The schedule by Pacemaker's rules, if <see cref="PlacementOptimizer"/> has replaced it with this one; otherwise
+    /// null.
+    /// </summary>
     private ClusterSchedule? Original { get; set; }
 
+    /// <summary>By resource index: the scheduler's instances of that resource, of which a clone has several.</summary>
     private ILookup<int, Instance> Instances => _instances ??= State.Primitives.ToLookup(each => each.Definition.Index);
 
+    /// <summary>By group index: the bans and preferences that the current situation adds.</summary>
     private ILookup<int, DynamicScore> DynamicScores => field ??= Input.DynamicScores.ToLookup(each => each.Group);
 
     /// <summary>Computes the schedule, and again with additional bans if a move in it would undo itself.</summary>
@@ -88,6 +93,7 @@ internal sealed class ClusterSchedule
         return bans.Count == 0 ? schedule : ComputeWithSearch(input, input.DynamicScores.Concat(bans).ToList());
     }
 
+    /// <summary>Computes a schedule, and then searches for a placement in which more of the wanted roles run.</summary>
     private static ClusterSchedule ComputeWithSearch(PlanningInput input, List<DynamicScore> dynamicScores)
     {
         var (original, appliedScores) = ComputeWithAvoidances(input, dynamicScores);
@@ -97,9 +103,10 @@ internal sealed class ClusterSchedule
     }
 
     /// <summary>
-    /// Computes a schedule in which a service leaves a node where it keeps failing only if that stops neither it nor a
-    /// related resource. A service that restarts often is better than none (scenario
-    /// a-unit-that-keeps-dying-stays-if-it-has-no-other-node). An avoidance is the score that drives it off that node.
+    /// Computes a schedule with only the harmless avoidances. An avoidance is the score that drives a service off a
+    /// node where it keeps failing. It is harmful if the service, or a related resource, would then run on fewer nodes,
+    /// because a service that restarts often is better than none (scenario
+    /// a-unit-that-keeps-dying-stays-if-it-has-no-other-node). To find out, the schedule is computed with and without.
     /// </summary>
     /// <returns>The schedule, and the dynamic scores that it has applied.</returns>
     private static (ClusterSchedule, List<DynamicScore>) ComputeWithAvoidances(
@@ -111,16 +118,19 @@ internal sealed class ClusterSchedule
         var otherScores = dynamicScores.FindAll(static each => !IsAvoidance(each));
         var withoutAvoidances = Compute(input, otherScores);
         var related = input.Model.ComponentByResource;
-        // The sets of related resources that would run on fewer nodes because of an avoidance.
+        // The sets of related resources that would run on fewer nodes because of an avoidance. Each set is identified
+        // by its root, which is its lowest resource index.
         int[] harmedRoots =
         [
             .. from resource in Enumerable.Range(0, related.Length)
-               where withAvoidances.GetFinalActiveNodes(resource).Count < withoutAvoidances.GetFinalActiveNodes(
-                   resource).Count
+               let countWith = withAvoidances.GetFinalActiveNodes(resource).Count
+               let countWithout = withoutAvoidances.GetFinalActiveNodes(resource).Count
+               where countWith < countWithout
                select related[resource],
         ];
         var harmlessScores = dynamicScores.FindAll(each =>
             !IsAvoidance(each) || !harmedRoots.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
+        // Reuse one of the two schedules if all of the avoidances are harmless, or none is.
         if (harmlessScores.Count == dynamicScores.Count) return (withAvoidances, dynamicScores);
         return harmlessScores.Count == otherScores.Count
             ? (withoutAvoidances, otherScores)
@@ -181,6 +191,7 @@ internal sealed class ClusterSchedule
     public Reason GetBanReasonIfAvailable(ResourceGroup group, NodeId node)
     {
         var banReason = default(Reason);
+        // Check the enabled members, or the first one if none is enabled. Skip a member that will run on the node.
         foreach (var member in group.Members.Take(Math.Max(1, Input.Groups[group.Index].EnabledMembers)))
         foreach (var instance in GetFinalActiveNodes(member.Index).Contains(node) ? [] : Instances[member.Index])
         {
@@ -189,8 +200,9 @@ internal sealed class ClusterSchedule
             var isDown = GetFinalActiveNodes(member.Index).IsEmpty;
             if (ban.Kind != ReasonKind.Sibling || (isDown && Input.Groups[group.Index].StopReason == ReasonKind.None))
                 banReason = banReason.OrHigherPrecedence(ban);
-            if (_transition.Steps
-                .GetSteps(instance).Start is { IsPossible: false, IsFixed: false, Node: { } startNode } start
+            // A fixed step only shows the current state and is never executed, so it does not count as a start.
+            var start = _transition.Steps.GetSteps(instance).Start;
+            if (start is { IsPossible: false, IsFixed: false, Node: { } startNode }
                 && (isDown || Model.GetNodeId(startNode) == node))
             {
                 // The start is impossible, because a prerequisite cannot run or the orders form a cycle.
@@ -202,7 +214,8 @@ internal sealed class ClusterSchedule
             }
         }
 
-        // A better placement bans every node that it does not use. The original has the reason, if there was one.
+        // The optimizer enforces its placement by banning every other node, with the reason Reconsidered. That says
+        // nothing to a user, so prefer the reason from the original schedule if there is one.
         return banReason.Kind == ReasonKind.Reconsidered
             && Original?.GetBanReasonIfAvailable(group, node) is { Exists: true } originalBan
             ? originalBan
@@ -223,6 +236,7 @@ internal sealed class ClusterSchedule
             if (Input[member.Index, node].StopReason is not ReasonKind.None and var fault)
                 return new(fault, member.Id);
         if (groupInput.StopReason != ReasonKind.None) return new(groupInput.StopReason, "it");
+        // The first disabled member of a group stops itself and all later members.
         if (group.Members.ElementAtOrDefault(groupInput.EnabledMembers) is { } disabled && disabled.Index <= resource)
             return new(ReasonKind.Disabled, disabled.Id);
         if (Instances[resource].FirstOrDefault(each => each.RunningOn.Contains(schedulerNode)) is not { } instance)
@@ -246,6 +260,7 @@ internal sealed class ClusterSchedule
         foreach (var (preferenceNode, score, reason) in instance.PromotionPreferences)
             if (preferenceNode == schedulerNode && score <= Score.MinusInfinity)
                 return reason;
+        // The successor is an instance of the same clone that is newly promoted on another node.
         var successor = instance.Root.Primitives.FirstOrDefault(
             each => each.NextRole == Role.Promoted && each.Target != schedulerNode && each.Role != Role.Promoted);
         if (successor is null) return new(ReasonKind.NotPromotable);

@@ -12,8 +12,9 @@ namespace Ocf.Resources;
 internal static class MigrationDeadlock
 {
     /// <summary>
-    /// Simulates all steps that can run. Returns the group of a migration that is left over and has a rival, or null. A
-    /// rival is a resource that must not share its node, or that competes with it for capacity.
+    /// Simulates all steps that can run. If steps are left over, returns the group of the first migration among them
+    /// that has a rival; otherwise null. A rival is a resource that must not share a node with the migrating one, or
+    /// that competes with it for capacity. <c>MigrateFrom</c> is the step by which a resource arrives on its target.
     /// </summary>
     public static ResourceGroup? FindDeadlockedGroup(PlanningInput input, ScheduledStep[] steps)
     {
@@ -25,13 +26,15 @@ internal static class MigrationDeadlock
         // The positions of the steps that have not run, in ascending order. Remove each step that can run.
         var pending = Enumerable.Range(0, steps.Length).ToList();
         while (pending.FindIndex(CanRun) is >= 0 and var next) pending.RemoveAt(next);
-        // A schedule leaves out steps that wait for each other, so only a rival can hold up the first one.
+        // A schedule has no cycles of its own, and lists each step after its predecessors. So if the first step is left
+        // over, it can only be waiting for a rival to leave.
         Invariant.That(pending.Count == 0 || pending.Exists(other => MakesRoomFor(steps[other], steps[pending[0]])));
         return pending.Select(index => steps[index])
             .Where(MigratesWithRival)
             .Select(step => model.GroupOf(step.Resource))
             .FirstOrDefault();
 
+        // A step can run if none of its predecessors is pending, and no pending step has to make room for it.
         bool CanRun(int index) => !steps[index].After.Any(before => pending.BinarySearch(before) >= 0)
             && !pending.Exists(other => MakesRoomFor(steps[other], steps[index]));
 
@@ -75,8 +78,10 @@ internal static class MigrationDeadlock
             .Where(each => input[each.Index, node].State != CopyState.Stopped || arrivals.Contains(each.Index))
             .SelectMany(each => each.Utilization)
             .GroupBy(need => need.Key, need => (long)need.Value);
-        return needsByAttribute.Any(needs =>
-            needs.Sum() > cluster.Nodes[node.Index].Utilization
-                .FirstOrDefault(capacity => capacity.Key == needs.Key).Value);
+        return needsByAttribute.Any(needs => needs.Sum() > GetCapacity(needs.Key));
+
+        // Returns 0 for an attribute that the node does not list.
+        int GetCapacity(string attribute) =>
+            cluster.Nodes[node.Index].Utilization.FirstOrDefault(capacity => capacity.Key == attribute).Value;
     }
 }

@@ -25,7 +25,8 @@ internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Mandatory
             foreach (var node in state.Nodes)
             {
                 var score = instance.Scores[node.Index];
-                if (!node.IsAvailable || score < 0 || instance.EnclosingClone?.Scores[node.Index] < 0) continue;
+                var isCloneBanned = instance.EnclosingClone?.Scores[node.Index] < 0;
+                if (!node.IsAvailable || score < 0 || isCloneBanned) continue;
                 allowed += model.GetNodeId(node);
                 if (score >= Score.Infinity) mandatory += model.GetNodeId(node);
             }
@@ -39,13 +40,14 @@ internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Mandatory
 
 /// <summary>
 /// Tells a <see cref="PlacementSearch"/> how it may change the nodes that a schedule has assigned to each role.
+/// A role is a resource, either in any role or only as the promoted instance.
 /// </summary>
 internal sealed class PlacementOptions
 {
     private readonly ClusterSchedule _schedule;
     private readonly SchedulerModel _model;
 
-    // By the index of the role: the nodes on which the schedule stops or demotes it.
+    // By the index of the role, of which each resource has two: the nodes on which the schedule stops or demotes it.
     private readonly NodeSet[] _stoppingNodes;
 
     public PlacementOptions(ClusterSchedule schedule)
@@ -86,7 +88,9 @@ internal sealed class PlacementOptions
     public bool IsPinned(ResourceRole role, NodeId node)
     {
         var preference = _schedule.GetOwnPreference(role.Resource);
-        if (_model.GroupOf(role.Resource).Instance is not null || !preference.Allowed.Contains(node)) return true;
+        // An instance of a globally unique clone is never moved. Nor is a role on a node where it could not start.
+        var isUniqueCloneInstance = _model.GroupOf(role.Resource).Instance is not null;
+        if (isUniqueCloneInstance || !preference.Allowed.Contains(node)) return true;
         return role.IsPromoted
             ? _schedule.GetPromotionPreference(role.Resource, node) >= Score.Infinity
             : preference.Mandatory.Contains(node) && _schedule.GetFinalNodes(role).Contains(node);
@@ -134,6 +138,7 @@ internal sealed class PlacementOptions
             schedule.GetFinalActiveNodes(role.Resource) | schedule.Input.RunningOn(role with { IsPromoted = false });
         var candidates = (nodes & active).Where(node => GetAgentScore(node) is { } score
             && Score.Add(score, schedule.GetPromotionPreference(role.Resource, node)) >= 0);
+        // The threshold is the lowest score among the best candidates and the nodes that the scheduler has chosen.
         var bestScores = candidates.Select(GetAgentScore).OrderDescending().Take(group.Members[0].MaxPromoted);
         var minScore = bestScores.Concat(schedule.GetFinalNodes(role).Select(GetAgentScore)).Min();
         return candidates.Where(node => GetAgentScore(node) >= minScore);

@@ -14,6 +14,13 @@ internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Ch
 /// this breaks, and tries each change that would repair it, recursively. A role that does not run yet may go anywhere.
 /// A running role may move only if the goal must share a node with it, which makes it part of the service that is down.
 /// </summary>
+/// <remarks>
+/// A role is a resource, either in any role or only as the promoted instance. A change adds a role to a node or removes
+/// it, and <c>placement[role]</c> has the role's nodes after the changes so far. A rule lets its dependent run only in
+/// the same place as one of its primaries or, for an anti-colocation, only where none is. If the rule influences, its
+/// primary may be moved for the sake of the dependent. The search runs in up to three passes: the first interrupts no
+/// healthy instance, the second may move one, and the third may also demote one.
+/// </remarks>
 internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions options, TrialPlacement placement)
 {
     /// <summary>The most changes in one solution, which limits the depth of the recursion.</summary>
@@ -29,6 +36,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
 
     /// <summary>The indexes of the roles that may be interrupted.</summary>
     private SortedSet<int> _movableRoles = [];
+
+    /// <summary>Whether the scheduler has refused a set of changes before.</summary>
     private Predicate<PlacementChange[]> _isRejected = _ => false;
 
     /// <summary>The worst interruption that the current pass allows.</summary>
@@ -120,8 +129,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     }
 
     /// <summary>
-    /// Resolves the conflicts of the changes from index <c>next</c> on. Returns whether that gives a solution that has
-    /// not been refused before.
+    /// Resolves the conflicts of the changes from the index <paramref name="firstUnchecked"/> on. Returns whether that
+    /// gives a solution that has not been refused before.
     /// </summary>
     private bool TryRepair(int firstUnchecked)
     {
@@ -143,10 +152,12 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         if (isAdded) return options.GetAllowedNodes(role).Contains(node);
         if (options.IsPinned(role, node)) return false;
         if (!IsHealthy(role, node)) return true;
+        // The change removes a healthy instance, which the current pass must allow.
         var required = role.IsPromoted ? Interruption.Demotion : Interruption.Move;
         return _interruption >= required && _movableRoles.Contains(role.Index) && !RestartsOtherService(role);
     }
 
+    /// <summary>Whether the role runs on the node, and the schedule or an earlier solution leaves it there.</summary>
     private bool IsHealthy(ResourceRole role, NodeId node) =>
         options.GetUndisturbedNodes(role).Contains(node) || _retainedInstances.Contains((role.Index, node.Index));
 
@@ -160,6 +171,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         return rules.GetRulesForPrimary(role).Any(rule => !TrySpendBudget() || RestartsDependent(rule));
     }
 
+    /// <summary>Whether the rule is an order with one primary, and its dependent runs and must not be moved.</summary>
     private bool RestartsDependent(PlacementRule rule) => rule is { IsOrder: true, Primaries: [_] }
         && !_movableRoles.Contains(rule.Dependent.Index)
         && !options.GetUndisturbedNodes(rule.Dependent).IsEmpty;
@@ -191,8 +203,9 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         // The goal must gain an instance, and other roles must not lose one.
         var netGain = _changes.Where(each => each.Role == role).Sum(each => each.IsAdded ? 1 : -1);
         var isGoal = role == _changes[0].Role;
-        if (netGain < (isGoal ? 1 : 0) && !MayYieldToGoal(role))
-            return GetAdditions(role, options.GetAllowedNodes(role));
+        var requiredGain = isGoal ? 1 : 0;
+        if (netGain < requiredGain && !MayYieldToGoal(role)) return GetAdditions(role, options.GetAllowedNodes(role));
+        // The dependents of the role may have needed the removed instance.
         foreach (var rule in rules.GetRulesForPrimary(role).Where(each => !each.IsAntiColocation))
         {
             if (!TrySpendBudget()) return [];
@@ -211,7 +224,9 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     private bool MayYieldToGoal(ResourceRole role)
     {
         var (goal, goalNode, _) = _changes[0];
+        // The clone must keep another instance, and the goal must be getting its first one.
         if (role == goal || role.IsPromoted || placement[role].IsEmpty || placement[goal].Count > 1) return false;
+        // The clone gives up only the goal's node, where it does not run yet and where it must avoid the goal.
         return !options.GetRunningNodes(role).Contains(goalNode)
             && _changes.TrueForAll(each => each.Role != role || each.Node == goalNode)
             && rules.GetRulesForPrimary(goal).Any(rule => rule.IsAntiColocation && rule.Dependent == role);
@@ -261,9 +276,12 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     /// </summary>
     private IEnumerable<PlacementChange> GetEvictions(NodeId node, string capacityName)
     {
-        for (var startIndex = 0; placement.FindNextConsumer(node, startIndex) is { } resource
-            && TrySpendBudget(); startIndex = resource + 1)
+        var startIndex = 0;
+        while (placement.FindNextConsumer(node, startIndex) is { } resource && TrySpendBudget())
+        {
             if (placement.UsesCapacity(resource, capacityName))
                 yield return new PlacementChange(new ResourceRole(resource), node, IsAdded: false);
+            startIndex = resource + 1;
+        }
     }
 }

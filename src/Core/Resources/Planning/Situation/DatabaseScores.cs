@@ -6,6 +6,11 @@ namespace Ocf.Resources;
 /// Derives the promotion scores of a database from its replicated record and from what runs (paper 4.4.5). So a
 /// failover does not wait for an agent to revise a score, and a dry run has the scores that the cluster would have.
 /// </summary>
+/// <remarks>
+/// A copy is the database's instance on one node. The primary is the promoted copy, and the others are standbys. The
+/// record names the primary and any procedure in progress, such as a switchover. <c>Succession</c> ranks the standbys.
+/// A score of minus infinity forbids a promotion.
+/// </remarks>
 internal static class DatabaseScores
 {
     /// <summary>Outweighs finite preferences and stickiness, and leaves the operator's bans in force.</summary>
@@ -15,6 +20,7 @@ internal static class DatabaseScores
     public static int? GetPromotionScore(this in Situation situation, int resource, NodeId node)
     {
         var reported = situation.PromotionScores?[resource, node.Index];
+        // The agent's score stands if the resource is no database, or if the agent forbids the promotion.
         if (situation.Databases?[resource] is not { } state || reported == Score.MinusInfinity) return reported;
         var activeNodes = situation.GetActiveCopyNodes(resource);
         if (!activeNodes.Contains(node)) return Score.MinusInfinity;
@@ -26,9 +32,10 @@ internal static class DatabaseScores
             return Succession.PrimaryScore + GetDiskSpaceBonus(state, activeNodes, node, DiskRoom.Low);
         }
 
-        // No constraint may demote a primary for a standby that has yet to catch up.
-        if (activeNodes.Overlaps(situation.Table.In(resource, ResourceState.Promoted))
-            && state.ReportOf(node) is not { Copy.IsStreaming: true })
+        // The copy is a standby. While a primary is active, the standby qualifies only if it is streaming, so that no
+        // constraint demotes the primary for a standby that has yet to catch up.
+        var hasActivePrimary = activeNodes.Overlaps(situation.Table.In(resource, ResourceState.Promoted));
+        if (hasActivePrimary && state.ReportOf(node) is not { Copy.IsStreaming: true })
             return Score.MinusInfinity;
         var cluster = situation.Configuration;
         var nodes = DatabaseSettings.FromResource(cluster.Resources[resource]).GetAllowedNodes(cluster);
@@ -40,8 +47,8 @@ internal static class DatabaseScores
     /// <summary>
     /// Returns a bonus for copies with disk space while some copy has a full disk. So a primary that cannot write is
     /// demoted only if a standby can take over. Otherwise it keeps serving reads, and stays available to the
-    /// administrator who frees space. The node gets the bonus only with at least the <paramref name="requiredSpace"/>
-    /// space.
+    /// administrator who frees space. The node gets the bonus only if it has at least <paramref name="requiredSpace"/>:
+    /// low space is enough for the primary to stay, but a standby needs enough space to take over.
     /// </summary>
     private static int GetDiskSpaceBonus(DatabaseState state, NodeSet activeNodes, NodeId node, DiskRoom requiredSpace)
     {
@@ -55,6 +62,7 @@ internal static class DatabaseScores
     private static bool MustStepDown(DatabaseRecord record, NodeId node)
     {
         if (record.Procedure is not { } procedure) return false;
+        // A procedure that blocks elections allows no primary at all. In a switchover, the recorded primary steps down.
         if (procedure.HoldsElections) return true;
         return procedure.Stage == DatabaseStage.Switching && !record.IsElecting && record.Primary?.Node == node;
     }

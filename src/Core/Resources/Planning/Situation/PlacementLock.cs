@@ -29,6 +29,7 @@ public sealed record PlacementLock(int Group, NodeId? Node)
         if (!MayApplyTo(group, properties) || !situation.IsManaged[group.Index]) return null;
         var existingLock = situation.LockOn(group);
         if (group.MultipleActive == MultipleActivePolicy.StopOnly && !situation.RunsTwiceOn(group).IsEmpty)
+            // The group needs a lock without a node, unless it has one already.
             return existingLock is { Node: null } ? null : new PlacementLock(group.Index, Node: null);
         var running = situation.Table.RunningOn(group.Members[0].Index);
         var isOnLeavingNode = running.Count == 1 && situation.Leaving.Contains(running);
@@ -37,8 +38,9 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     }
 
     /// <summary>
-    /// Whether the group is colocated with a promoted role, directly or not. Such a group gets no lock: the role moves
-    /// on, and a lock would leave it without the group and later pull it back.
+    /// Whether the group is colocated with a promoted role, directly or through other groups. Such a group gets no
+    /// lock. When the node leaves, another instance is promoted. A lock would keep the group from following to the new
+    /// primary, and would draw the promoted role back when the node returns.
     /// </summary>
     private static bool FollowsPrimary(ResourceGroup group, ClusterConfiguration cluster)
     {
@@ -57,8 +59,9 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     }
 
     /// <summary>
-    /// Whether the group has to wait until its lock is durable, or known. Otherwise, once the group is stopped, the
-    /// next coordinator could not tell what has happened.
+    /// Whether actions on the group must wait because of a lock. They wait while this node's replicated state is not
+    /// current, since it may lack an existing lock. They also wait while a needed lock is not committed yet: if the
+    /// group were stopped first, the next coordinator could not tell where it ran, or that it ran twice.
     /// </summary>
     internal static bool MustWaitForLock(ResourceGroup group, in Situation situation)
     {
@@ -71,8 +74,14 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     /// Whether waiting for a lock would block a leave. No lock can be written while the log has no leader, and a node
     /// must still be able to leave.
     /// </summary>
-    private static bool WouldBlockLeave(ResourceGroup group, in Situation situation) => situation.IsStale
-        && !situation.Table.In(group.Members[0].Index, ResourceState.Stopped).Contains(situation.Leaving);
+    private static bool WouldBlockLeave(ResourceGroup group, in Situation situation)
+    {
+        // A stale state has not caught up in time, as happens while the log has no leader.
+        if (!situation.IsStale) return false;
+        var stoppedNodes = situation.Table.In(group.Members[0].Index, ResourceState.Stopped);
+        var leavingNodesWithGroup = situation.Leaving - stoppedNodes;
+        return !leavingNodesWithGroup.IsEmpty;
+    }
 
     /// <summary>Returns the locks that will exist once the missing ones have been written.</summary>
     internal static IReadOnlyList<PlacementLock> PredictLocks(Situation situation) =>

@@ -15,7 +15,7 @@ public sealed class ResourceTable
 
     private readonly IReadOnlyList<Resource> _resources;
 
-    // The reports by node, and then by resource.
+    // The reports by node, and then by resource. A node's array is null until it first reports.
     private readonly ResourceStatus[]?[] _byNode;
 
     // Lookup tables over the reports, which Set keeps up to date. Each has one set of nodes per resource, except that
@@ -25,6 +25,8 @@ public sealed class ResourceTable
     private readonly NodeSet[] _banned;
     private readonly NodeSet[] _invalid;
     private readonly NodeSet[] _demanding;
+
+    // By state: how many reports, over all nodes and resources, have that state.
     private readonly int[] _copyCountByState = new int[StateCount];
 
     public ResourceTable(ClusterConfiguration configuration)
@@ -71,9 +73,10 @@ public sealed class ResourceTable
     public NodeSet ChangingOn(int resource) => _changing[resource];
 
     /// <summary>
-    /// Marks a copy that may have been fenced from its storage as failed, so that its successor keeps running
-    /// (scenario a-fenced-copy-does-not-stop-its-successor). <paramref name="suspected"/> is
-    /// <see cref="FencedMembers.Suspected"/>.
+    /// Handles a resource that is no clone and yet runs on several nodes, because one node was fenced from its storage
+    /// and the resource was started again elsewhere. Marks the copy on the fenced node as failed, so that only it is
+    /// stopped and the newer copy, its successor, keeps running (scenario a-fenced-copy-does-not-stop-its-successor).
+    /// <paramref name="suspected"/> has the members that may have been fenced (<see cref="FencedMembers.Suspected"/>).
     /// </summary>
     internal void FailFencedCopies(int resource, NodeSet suspected)
     {
@@ -104,6 +107,7 @@ public sealed class ResourceTable
         return nodes;
     }
 
+    /// <summary>The node's report about the resource. Its state is <c>Unknown</c> if there is none.</summary>
     public ResourceStatus this[NodeId node, int resource] =>
         _byNode[node.Index] is { } statuses ? statuses[resource] : ResourceStatus.Unknown;
 
@@ -129,6 +133,7 @@ public sealed class ResourceTable
         var previousState = statuses[resource].State;
         var previousDemand = statuses[resource].Demands;
         Invariant.That(previousState == ResourceState.Unknown || In(resource, previousState).Contains(node));
+        // Before its first report a node is in no set, and so was not counted, although its state reads as Unknown.
         if (In(resource, previousState).Contains(node)) _copyCountByState[(int)previousState]--;
         _copyCountByState[(int)status.State]++;
         _inState[resource * StateCount + (int)previousState] -= node;
@@ -142,6 +147,7 @@ public sealed class ResourceTable
             SetMembership(_banned[resource], node, hasReachedThreshold || status.Ban != ResourceBan.None);
         _invalid[resource] = SetMembership(_invalid[resource], node, status.Ban == ResourceBan.Everywhere);
         Invariant.That(_banned[resource].Contains(_invalid[resource]));
+        // Any response more severe than a restart implies a recorded failure.
         Invariant.That(status.Demands <= OnFail.Restart || status.FailCount > 0);
         statuses[resource] = status;
     }

@@ -33,13 +33,14 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Nodes outside the view that are confirmed off.</summary>
     public required NodeSet KnownOff { get; init; }
 
+    /// <summary>The nodes whose daemon has detached, and what each of them has left running.</summary>
     internal DetachedNodes Detached { get; init; } = DetachedNodes.None;
 
     /// <summary>The detached nodes that are neither back nor off.</summary>
     internal NodeSet AbsentDetached => (Detached.Nodes & Configuration.AllNodes) - Members - KnownOff;
 
     /// <summary>
-    /// Nodes that have been in a view with some member since that member started, directly or as another node told it.
+    /// Nodes that some member has seen in a view since that member started, or has heard of from a node that did.
     /// </summary>
     public required NodeSet Seen { get; init; }
 
@@ -103,7 +104,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>By group: the nodes that an operator keeps it off.</summary>
     public required IReadOnlyList<NodeSet> Banned { get; init; }
 
-    /// <summary>By resource and node: the action that has been sent and has not yet ended, if any.</summary>
+    /// <summary>
+    /// The action that has been sent and has not yet ended, if any, at the index (resource * number of nodes + node).
+    /// </summary>
     public required IReadOnlyList<PendingAction?> Pending { get; init; }
 
     /// <summary>By group: where it was last placed, if known, so that a restart stays in place.</summary>
@@ -114,7 +117,10 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// </summary>
     public IReadOnlyList<NodeSet>? MayRun { get; init; }
 
-    /// <summary>See <see cref="ConfinementTracker"/>.</summary>
+    /// <summary>
+    /// The nodes that are known to run no resource whose quorum scope excludes them. See
+    /// <see cref="ConfinementTracker"/>.
+    /// </summary>
     internal NodeSet Confined { get; init; }
 
     /// <summary>By resource and node: the promotion score, if the agent has reported one.</summary>
@@ -147,8 +153,10 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <inheritdoc cref="StateCurrencyTracker.CatchingUp"/>
     internal NodeSet CatchingUp { get; init; }
 
+    /// <summary>Whether planning goes on with a replicated state that may be outdated.</summary>
     internal bool IsStale => StateFreshness is StateFreshness.Stale or StateFreshness.Disputed;
 
+    /// <summary>Whether this node's replicated state is up to date, including the tickets.</summary>
     internal bool KnowsState => AreTicketsKnown && StateFreshness == StateFreshness.Current;
 
     /// <summary>True at protocol level 1, which has no node attributes, so no move waits for them.</summary>
@@ -166,6 +174,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>The placement locks in the replicated state. Each change creates a new list.</summary>
     public IReadOnlyList<PlacementLock> Locks { get; init; } = [];
 
+    /// <summary>The resources that still run on a member, but are no longer configured.</summary>
     internal IReadOnlyCollection<Orphan> Orphans { get; init; } = [];
 
     /// <summary>The order before a change of the configuration. Only the dry run of a change sets it.</summary>
@@ -212,7 +221,8 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
             var member = group.Members[i].Index;
             var inactiveNodes = Table.In(member, ResourceState.Stopped) | Table.In(member, ResourceState.Starting)
                 | Table.In(member, ResourceState.Unknown);
-            if (!inactiveNodes.Contains(Members)) return true;
+            var isInactiveOnAllMembers = inactiveNodes.Contains(Members);
+            if (!isInactiveOnAllMembers) return true;
         }
 
         return false;
@@ -268,6 +278,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         var nodes = NodeSet.Empty;
         if (!IsManaged[group.Index] || Configuration.Properties.MaintenanceMode) return nodes;
         foreach (var node in Table.RunningOn(resource) - Maintenance)
+            // Demands is Ignore if no failure calls for a recovery, which would take the place of the reload.
             if (Table[node, resource] is { IsOutdated: true, Demands: OnFail.Ignore })
                 nodes += node;
         return nodes;
