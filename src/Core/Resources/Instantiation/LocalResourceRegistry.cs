@@ -179,7 +179,6 @@ internal abstract class LocalResourceRegistry
             foreach (var resource in _configured)
                 resource.IsNewSinceOrphans = resource.MayBeAlias;
 
-
         RestoreExpectedMigrations(started);
     }
 

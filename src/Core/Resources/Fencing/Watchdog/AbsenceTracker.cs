@@ -50,8 +50,8 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         // Restart the counts when the votes change (Votes is their hash). Since the counts began, the node may have got
         // a lease from a majority of the old votes, and such a majority need not overlap a majority of the new ones.
         if (view.Votes != _view?.Votes) _absences.Clear();
-        // With electorates, also restart them unless this view directly follows a quorate one. After is the packed id
-        // of the view that precedes this one.
+        // With electorates, also restart them unless this view directly follows a quorate one. view.After is the packed
+        // id of the preceding view, or zero if another view may have come between the two.
         var followsQuorateView = _view?.Id == _lastQuorateView && view.After == _lastQuorateView.Packed;
         if (view.Electorates is not null && !followsQuorateView)
             foreach (var absence in _absences)
