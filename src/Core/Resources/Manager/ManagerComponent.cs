@@ -98,6 +98,10 @@ internal sealed class ManagerComponent : IComponent
         .. PeerFindings.Collect(_view, _coordinator, _decisions.State, _overview),
     ];
 
+    /// <summary>
+    /// Routes an input to the part that handles it. Where the result of a handler guards <c>InvalidatePlan</c>, true
+    /// means that an input of the planner has changed. <see cref="AfterStep"/> then plans again.
+    /// </summary>
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -283,6 +287,8 @@ internal sealed class ManagerComponent : IComponent
     public void AfterStep(Instant now, Effects effects)
     {
         _coordinator.PlanIfOutdated(effects);
+        // A node that has used up its disk reserve leaves, unless no other node could run the resources. Emptied holds
+        // the nodes that are on standby or locked.
         var mustLeaveForSpace = _localDisk.IsReserveSpent
             && !HasLeft
             && LocalDiskMonitor.CanOthersServe(_view, _coordinator.Disks.Full, _decisions.State.Emptied);
@@ -297,6 +303,8 @@ internal sealed class ManagerComponent : IComponent
 
     private void TryFinishLeaving(Effects effects)
     {
+        // A node whose client stops the cluster leaves last. If two nodes do that, they would wait for each other, so
+        // the one with the higher number does not wait.
         var awaitsOthers = _commands.IsAwaitingOtherNodes && !_leaveCommands.IsAwaitedByLowerNode;
         var hasLeft = _coordinator.Departure.TryFinish(awaitsOthers, effects);
         if (hasLeft) _commands.OnLeft(effects);
@@ -336,11 +344,13 @@ internal sealed class ManagerComponent : IComponent
 
     private void OnQuorumDecided(in Input input, QuorumDecided decided, Effects effects)
     {
+        // Resource management treats the remote nodes as members of the view.
         ApplyQuorum(input.Now, decided.WithRemotes(), effects);
         _readiness.Step(input, effects);
         _survivalCalls.Step(input, effects);
     }
 
+    /// <summary>Passes a quorum decision, and the new view that it may bring, to the parts that use them.</summary>
     private void ApplyQuorum(Instant now, QuorumDecided decided, Effects effects)
     {
         var wasQuorate = _view.IsQuorate;
@@ -364,8 +374,8 @@ internal sealed class ManagerComponent : IComponent
     }
 
     /// <summary>
-    /// Applies a new configuration. Pending commands, decisions and a departure continue. Planning waits until all
-    /// members have the change.
+    /// Applies a new configuration. Pending commands, operator decisions and a leave in progress carry over to it.
+    /// Planning waits until all members have the change.
     /// </summary>
     private void OnReconfigured(Instant now, Reconfigured changed, Effects effects)
     {
@@ -376,7 +386,8 @@ internal sealed class ManagerComponent : IComponent
         _overview.OnReconfigured(effects);
         _commands.OnReconfigured(effects);
         _readiness.OnReconfigured();
-        // Properties such as no-quorum-policy may change what the same view is allowed to do.
+        // Apply the last quorum decision again, because properties such as no-quorum-policy may change what the same
+        // view is allowed to do. Skip that if the change needs a new view, which brings its own decision.
         if (_view is { IsOutdated: false, LastQuorumDecision: { } decided }) ApplyQuorum(now, decided, effects);
         Invariant.That(!_overview.HasAllReports);
     }

@@ -61,7 +61,10 @@ public sealed record Resource(
     /// <summary>The kind of fencing that a lost node needs before the resource is recovered from it.</summary>
     public Requirement Requires { get; init; }
 
-    /// <summary>Whether the resource must not run on a node that is fenced from its storage or network.</summary>
+    /// <summary>
+    /// Whether the resource must not run on a node that is fenced from its storage or network. That holds unless it
+    /// requires <see cref="Requirement.Fencing"/>, which means that a lost node must be powered off.
+    /// </summary>
     public bool RequiresUnfencing => Requires != Requirement.Fencing;
 
     public FailurePolicy OnFail { get; init; } = FailurePolicy.Default;
@@ -73,13 +76,19 @@ public sealed record Resource(
     /// <summary>The clone options; null if the resource is unique in the cluster.</summary>
     public CloneOptions? CloneOptions { get; init; }
 
-    /// <summary>Null unless the resource is part of an instance of a globally unique clone, or of a replica.</summary>
+    /// <summary>
+    /// Null unless the resource is part of an instance of a globally unique clone, or of a bundle's replica. Each such
+    /// instance is a resource of its own, and <c>Owner</c> has the options of the whole clone.
+    /// </summary>
     public CloneInstance? Instance { get; init; }
 
     /// <summary>The number of nodes on which the resource may run at once.</summary>
     public int MaxActive => CloneOptions?.Max ?? 1;
 
-    /// <summary>The number of nodes on which the resource may be promoted at once.</summary>
+    /// <summary>
+    /// The number of nodes on which the resource may be promoted at once. For a single <see cref="Instance"/> that is 1
+    /// if its clone is promotable. It is 0 for a resource without roles.
+    /// </summary>
     public int MaxPromoted => CloneOptions?.PromotedMax ?? Math.Min(1, Instance?.Owner.PromotedMax ?? 0);
 
     public bool IsPromotable => MaxPromoted > 0;
@@ -87,7 +96,10 @@ public sealed record Resource(
     /// <summary>Whether the agent is Ocf's own for PostgreSQL, whose copies elect their primary.</summary>
     internal bool IsDatabase => Agent == ResourceOptions.DatabaseAgent;
 
-    /// <summary>The last part of the agent's name, without the suffix that tells a rehearsal's models apart.</summary>
+    /// <summary>
+    /// The last part of the agent's name, such as <c>IPaddr2</c> for <c>ocf:heartbeat:IPaddr2</c>. It omits a suffix
+    /// after <c>@</c>, by which a rehearsal tells its simulated agents apart.
+    /// </summary>
     internal string AgentType => Agent.Split('@')[0].Split(':')[^1];
 
     /// <summary>Whether the resource puts an IP address on an interface of its node.</summary>
@@ -101,8 +113,9 @@ public sealed record Resource(
     internal bool IsSystemService => Agent != "" && !Agent.StartsWith("ocf:", StringComparison.Ordinal);
 
     /// <summary>
-    /// Whether this is a system service whose <c>migration-threshold</c> is explicitly unlimited. Released nodes hash
-    /// that like an absent one, so <see cref="MigrationThreshold"/> is zero in both cases.
+    /// Whether this is a system service whose <c>migration-threshold</c> is explicitly unlimited.
+    /// <see cref="MigrationThreshold"/> cannot show that, because it is zero for an absent threshold too. It must stay
+    /// so, since released versions give both cases the same configuration hash.
     /// </summary>
     internal bool RestartsWithoutLimit { get; init; }
 

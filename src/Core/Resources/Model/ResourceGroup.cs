@@ -49,8 +49,8 @@ public sealed record ResourceGroup(
     internal bool StaysUnpromoted { get; init; }
 
     /// <summary>
-    /// The number of leading members that influence the group's node. The count stops at the first later member that is
-    /// not critical.
+    /// The number of leading members that influence the group's node. The first member always counts, and the count
+    /// stops at the first later member that is not critical. In a clone, all members count.
     /// </summary>
     internal int CriticalMemberCount
     {
@@ -108,8 +108,10 @@ public sealed record ResourceGroup(
     {
         _ when !Members.Any(member => member.AllowsMigration) => null,
         { Instance: not null } => "no instance of a globally unique clone or of a bundle moves alive",
+        // A clone with roles or notifications, or a clone of several resources.
         { CloneOptions: { IsPromotable: true } or { Notifies: true } } or { CloneOptions: { }, Members.Count: > 1 } =>
             "an instance moves alive only if its clone is of one resource, without roles and without 'notify'",
+        // A member that allows migration comes after one that does not.
         _ when Members.SkipWhile(member => member.AllowsMigration).Any(member => member.AllowsMigration) =>
             "a member moves alive only if all members before it do",
         _ => null,

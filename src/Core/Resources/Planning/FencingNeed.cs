@@ -18,6 +18,8 @@ public static class FencingNeed
     {
         foreach (var node in situation.Configuration.AllNodes - situation.Members)
         {
+            // The standing says what is known about an absent node. A detached node is spared, which means that its
+            // resources are left alone. A node that was never seen is given time to show up. Only a lost one is fenced.
             var standing = StandingRules.Classify(node, situation);
             if (standing is not (NodeStanding.Off or NodeStanding.AssumedOff)) plan.NotKnownOff += node;
             if (standing == NodeStanding.Detached) plan.SparedNodes += node;
@@ -42,9 +44,10 @@ public static class FencingNeed
     }
 
     /// <summary>
-    /// Returns how long to wait before fencing the nodes. That is the <c>priority-fencing-delay</c> if they may fence
-    /// this partition in turn and run the more important resources, so that they win the race; otherwise zero. A group
-    /// that should run, and does so on no member, counts for the lost nodes.
+    /// Returns how long to wait before fencing the nodes. After a split, the lost nodes may be fencing this partition
+    /// at the same time, and the side that runs the more important resources should win that race. So the delay is
+    /// <c>priority-fencing-delay</c> if the lost nodes could fence back and have the higher priority, and otherwise
+    /// zero. A group that should run, but runs on no member, is assumed to run on the lost nodes.
     /// </summary>
     public static TimeSpan DelayOf(in Situation situation, NodeSet nodes)
     {
@@ -58,6 +61,7 @@ public static class FencingNeed
         var priorityBalance = 0L;
         foreach (var group in configuration.Groups)
         {
+            // Skip disabled groups, and clones without roles. For a clone with roles, HomesOf is where it is promoted.
             if (!situation.IsWanted[group.Index] || group.CloneOptions is { IsPromotable: false }) continue;
             priorityBalance += situation.HomesOf(group).IsEmpty ? -group.Priority : group.Priority;
         }
@@ -92,13 +96,15 @@ public static class FencingNeed
     private static NodeSet FindMembersToFence(in Situation situation)
     {
         Invariant.That(situation.Members.Contains(situation.Condemned));
-        // A member that an earlier plan wanted fenced remains on the list until it has reported again.
+        // Condemned holds the members that the last plan wanted fenced. Each stays on the list until it has reported in
+        // this view. After that, its report decides.
         var nodes = situation.Condemned - situation.Reported;
         for (var group = 0; group < situation.Configuration.Groups.Count; group++)
         {
             if (!situation.IsManaged[group]) continue;
             var members = situation.Configuration.Groups[group].Members;
             for (var i = 0; i < members.Count; i++)
+                // BeyondRepair holds the nodes where the stop has failed, or where a failure demands fencing.
                 nodes |= situation.Table.BeyondRepair(members[i].Index) - situation.Maintenance;
         }
 
@@ -109,10 +115,12 @@ public static class FencingNeed
         nodes = (nodes | nodesWithoutTicket) & situation.Members;
         var survivors = situation.Members - nodes;
 
-        // Do not count a member that has yet to report among the survivors, because it may share the fault (scenario
-        // a-hung-file-server-causes-no-fence-loop). After the loss of a ticket, do not wait for that report, because
-        // the other site does not.
-        if (nodesWithoutTicket.IsEmpty && !situation.Condemned.Contains(nodes)) survivors &= situation.Reported;
+        // A member that has yet to report may share the fault, so do not count it among the survivors (scenario
+        // a-hung-file-server-causes-no-fence-loop). There are two exceptions. After the loss of a ticket, do not wait
+        // for reports, because the other site does not wait either. And if the last plan already wanted all these nodes
+        // fenced, that decision stands.
+        var hasNewlyFailedNodes = !situation.Condemned.Contains(nodes);
+        if (nodesWithoutTicket.IsEmpty && hasNewlyFailedNodes) survivors &= situation.Reported;
         if (nodes.IsEmpty) return nodes;
         return Authority.WouldManage(survivors, situation.Quorum, situation.Configuration) ? nodes : NodeSet.Empty;
     }

@@ -12,13 +12,19 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class RecoveryReadiness(ManagerView view)
 {
-    // By device id. Failed: the members whose last check failed. Unproven: those without a good check since a new
-    // failure.
+    // The results of the device checks, by device id. Failed holds the members whose last check failed. Unproven holds
+    // the nodes that are not trusted to use the device: all nodes after a new failure, until each passes a check or
+    // Failed becomes empty.
     private readonly SortedDictionary<string, (NodeSet Failed, NodeSet Unproven)> _devices =
         new(StringComparer.Ordinal);
 
+    // This node's readiness. Its View is the view in which the coordinator last asked for it.
     private ReadinessReport _ownReport = new(ViewId.None, LacksLease: false, LacksStorage: false);
+
+    // The nodes that the last recovery declared lost, and that have not been members since this node started.
     private NodeSet _declaredLost;
+
+    // Whether this node lacks the lease that keeps its watchdog fed.
     private bool _lacksLease;
 
     // Whether this node's self-fencing is not ready, which is reported like a missing lease.
@@ -41,11 +47,14 @@ internal sealed class RecoveryReadiness(ManagerView view)
 
     /// <summary>
     /// The nodes that a recovery has declared lost, and that are not known to be back. With their old data they would
-    /// stand down, or form a second cluster, so no remedy may simply start them. A pair keeps its votes in a recovery.
+    /// stand down, or form a second cluster, so no remedy may simply start them. A recovery removes the votes of the
+    /// lost nodes, so a node that has votes again counts as back. That test does not apply to a two-node cluster,
+    /// where the lost node keeps its vote.
     /// </summary>
     public NodeSet DeclaredLost => (_declaredLost & view.Configuration.MemberNodes)
-        .Where(node =>
-            PairRules.RecoveryKeepsVotes(view.Configuration) || view.Configuration.Nodes[node.Index].Votes == 0);
+        .Where(node => PairRules.RecoveryKeepsVotes(view.Configuration) || HasNoVotes(node));
+
+    private bool HasNoVotes(NodeId node) => view.Configuration.Nodes[node.Index].Votes == 0;
 
     public void Step(in Input input, Effects effects)
     {
@@ -94,7 +103,8 @@ internal sealed class RecoveryReadiness(ManagerView view)
     }
 
     /// <summary>
-    /// Returns true if all members have reported in this view. Otherwise asks the missing ones, at most once per token.
+    /// Returns true if all members have reported in this view. Otherwise asks the missing ones, at most once per token
+    /// timeout.
     /// </summary>
     public bool TryCollectReports(Instant now, Effects effects)
     {
@@ -107,6 +117,7 @@ internal sealed class RecoveryReadiness(ManagerView view)
         return false;
     }
 
+    /// <summary>Forgets the check results of the fence devices that are no longer configured.</summary>
     public void OnReconfigured()
     {
         foreach (var id in _devices.Keys.Except(view.Configuration.Fencing.Select(each => each.Id)).ToList())
@@ -126,17 +137,32 @@ internal sealed class RecoveryReadiness(ManagerView view)
         nodes - _devices.GetValueOrDefault(device.Id).Unproven;
 
     /// <summary>
-    /// Returns the target's fencing levels for which some member can use all devices. Levels with kdump are excluded,
-    /// because a dead node sends no crash dump.
+    /// Returns the target's fencing levels that would make a dead target harmless, and that some other member can
+    /// execute.
     /// </summary>
     public IEnumerable<FencingLevel> GetWorkingLevels(NodeId target, NodeSet members) =>
         from level in view.Configuration.LevelsOf(target)
         let executors = (members & view.Configuration.MemberNodes) - target
-        where view.Configuration.WhyNoReset(level) is null && !level.Devices.Any(device => device.IsKdump)
-            && AgentScopes.ExplainInsufficientLevel(view.Configuration, level) is null
-            && !level.Devices.Aggregate(executors, (usable, device) => SelectDeviceUsers(device, usable)).IsEmpty
+        where IsSufficientForDeadNode(level) && CanAnyNodeUseAllDevices(level, executors)
         select level;
 
+    /// <summary>
+    /// Whether the level makes a dead node harmless. It does not if it relies on a watchdog that the node has not
+    /// armed, if it uses kdump (a dead node sends no crash dump), or if it leaves a resource able to do harm.
+    /// </summary>
+    private bool IsSufficientForDeadNode(FencingLevel level) =>
+        view.Configuration.WhyNoReset(level) is null
+        && !level.Devices.Any(device => device.IsKdump)
+        && AgentScopes.ExplainInsufficientLevel(view.Configuration, level) is null;
+
+    private bool CanAnyNodeUseAllDevices(FencingLevel level, NodeSet nodes)
+    {
+        var users = nodes;
+        foreach (var device in level.Devices) users = SelectDeviceUsers(device, users);
+        return !users.IsEmpty;
+    }
+
+    /// <summary>Whether the device can be checked (a plain watchdog cannot), and no member has done so yet.</summary>
     public bool IsAwaitingFirstCheck(FencingDevice device) => device.IsShared && !_devices.ContainsKey(device.Id);
 
     private void OnReport(NodeId from, ReadinessReport report)
@@ -149,18 +175,19 @@ internal sealed class RecoveryReadiness(ManagerView view)
     }
 
     /// <summary>
-    /// Records a device check. Members check in turn, so a dead device would keep its old good results for many
-    /// minutes. A new failure therefore voids them all.
+    /// Records a device check. Members check in turn, so after a device has died, most members' last check would still
+    /// be a good one for many minutes. A failure on a member that had none therefore voids the good results of all.
     /// </summary>
     private void OnDeviceChecked(DeviceCheckEnded check)
     {
         var isKnown = _devices.TryGetValue(check.Device, out var previous);
         var failed = check.Works ? previous.Failed - check.By : previous.Failed + check.By;
+        var isNewFailure = !check.Works && failed != previous.Failed;
         NodeSet unproven;
         if (failed.IsEmpty) unproven = NodeSet.Empty;
         else if (check.Works) unproven = previous.Unproven - check.By;
-        else if (failed == previous.Failed) unproven = previous.Unproven;
-        else unproven = NodeSet.FirstNodes(NodeSet.Capacity); // A new failure: all nodes.
+        else if (isNewFailure) unproven = NodeSet.FirstNodes(NodeSet.Capacity); // Every possible node.
+        else unproven = previous.Unproven;
         _devices[check.Device] = (failed, unproven);
         if (!isKnown || unproven != previous.Unproven) Version++;
     }
@@ -169,6 +196,7 @@ internal sealed class RecoveryReadiness(ManagerView view)
     private void UpdateOwnReport(ReadinessReport report, Effects effects)
     {
         _ownReport = report;
+        // Older protocol levels have no LacksVote field.
         if (view.Current is { Level: < FeatureLevel.MemberWarnings }) report = report with { LacksVote = false };
         if (report.View == view.Current?.Id) effects.Send(view.Coordinator, report);
     }

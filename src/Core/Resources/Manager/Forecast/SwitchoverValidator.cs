@@ -3,10 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Decides whether a switchover or a forced promotion is to be tried. The safety of writes does not depend on this
-/// check, since a database's agent verifies its copy itself. It only spares clients an interruption that would be long
-/// or futile.
+/// Decides whether a switchover or a forced promotion is to be tried. A switchover hands the role of a running primary
+/// to a standby. A forced promotion makes a copy of a database the primary while there is none, and may lose data.
 /// </summary>
+/// <remarks>
+/// The safety of writes does not depend on this check, since a database's agent verifies its copy itself. The check
+/// only spares clients an interruption that would be long or futile. Each <c>Why…</c> method returns the reason for a
+/// refusal, or null if it finds none. <c>decisions.WordOn</c> returns the operators' overrides for a group, such as its
+/// moves and bans.
+/// </remarks>
 internal sealed class SwitchoverValidator(
     Situation situation, OperatorState decisions, OperatorAction action, string groupId)
 {
@@ -19,27 +24,34 @@ internal sealed class SwitchoverValidator(
     private ForcedPromotion? Promotion =>
         action == OperatorAction.ForcePromote && Copies is { } copies ? new(situation.Configuration, copies) : null;
 
+    /// <summary>The members on which the group is promoted.</summary>
     private NodeSet PrimaryNodes => situation.HomesOf(_group) & situation.Members;
 
+    /// <summary>Whether the node is the only primary, and no switchover is in progress.</summary>
     public bool IsAlreadyPrimary(NodeId node) => _group.CloneOptions is { IsPromotable: true }
         && PrimaryNodes == NodeSet.Of(node) && !decisions.WordOn(groupId).IsSwitchover;
 
     /// <summary>
-    /// Returns the best standby that is not refused or, if there is none, the node whose refusal is the most
-    /// informative.
+    /// Returns the best standby that is not refused. If all are refused, returns the best-ranked node, because its
+    /// refusal is the most informative.
     /// </summary>
     public NodeId ChooseCandidate()
     {
-        var index = _group.Members[0].Index;
-        // Best first (false sorts before true): not the primary, running, allowed to be synchronous, lacking the fewest
-        // slots, with the least lag, and with the highest promotion score.
-        var ranked = situation.Configuration.AllNodes.Select(node => node).OrderBy(PrimaryNodes.Contains)
-            .ThenBy(node => situation.Members.Contains(node) && situation.Table.RunningOn(index).Contains(node) ? 0 : 1)
+        var resourceIndex = _group.Members[0].Index;
+        // Rank the nodes, best first. False sorts before true. The keys that use Copies are equal for all nodes if the
+        // group has no database.
+        var ranked = situation.Configuration.AllNodes.Select(node => node)
+            .OrderBy(PrimaryNodes.Contains)
+            .ThenBy(node => !RunsInstance(node))
             .ThenBy(node => Copies?.Settings.IsNeverSync(NameOf(node)))
             .ThenBy(node => Copies?.State.GetMissingSlots(node).Length)
             .ThenBy(node => Copies?.SummarizeCopy(node).Lag ?? ulong.MaxValue)
-            .ThenByDescending(node => situation.GetPromotionScore(index, node)).ToList();
+            .ThenByDescending(node => situation.GetPromotionScore(resourceIndex, node))
+            .ToList();
         return ranked.FirstOrDefault(node => !PrimaryNodes.Contains(node) && WhyRefused(node) is null, ranked[0]);
+
+        bool RunsInstance(NodeId candidate) =>
+            situation.Members.Contains(candidate) && situation.Table.RunningOn(resourceIndex).Contains(candidate);
     }
 
     /// <summary>
@@ -50,12 +62,13 @@ internal sealed class SwitchoverValidator(
         var groupOverride = decisions.WordOn(groupId);
         if (_group.CloneOptions is not { IsPromotable: true, PromotedMax: 1 })
             return "it is no clone with one primary; use 'ocf resource move'";
-        // An earlier view may have accepted this very command.
+        // A switchover to this same node is no obstacle: the coordinator of an earlier view may have accepted this very
+        // command, which is now repeated.
         if (groupOverride is { IsSwitchover: true, Moving: { } target })
             return target == node ? null : $"a switchover to {NameOf(target)} is under way";
         if (IsAlreadyPrimary(node)) return null;
-        if ((groupOverride.Preferred ?? groupOverride.Moving) is not null)
-            return $"it has been moved; 'ocf resource clear {groupId}' ends that";
+        var hasBeenMoved = groupOverride.Preferred is not null || groupOverride.Moving is not null;
+        if (hasBeenMoved) return $"it has been moved; 'ocf resource clear {groupId}' ends that";
         if (groupOverride.Banned.Contains(node))
             return $"it is banned from {NameOf(node)}; 'ocf resource clear {groupId}' ends that";
         if (situation.StateFreshness != StateFreshness.Current)
@@ -64,6 +77,7 @@ internal sealed class SwitchoverValidator(
         return refusal ?? WhyIneffective(node);
     }
 
+    /// <summary>Predicts what the cluster would do if the command made the node the primary.</summary>
     public DryRun Simulate(NodeId node) =>
         DryRun.SimulateCommand(
             Promotion is null ? situation : BuildForcedSituation(node), decisions, action, node, [groupId]);
@@ -84,6 +98,7 @@ internal sealed class SwitchoverValidator(
     {
         if (Promotion is not { } forced)
             return $"only a database with the agent {DatabaseSettings.Agent} can be forced";
+        // Some stages of a procedure, such as a restore, hold back all elections, so no copy may be promoted.
         if (Copies is { State.Record.Procedure.HoldsElections: true, Procedure: { } procedure })
             return $"its {procedure.Name} is under way; see 'ocf status'";
         if (!PrimaryNodes.IsEmpty)
@@ -112,8 +127,8 @@ internal sealed class SwitchoverValidator(
     }
 
     /// <summary>
-    /// Returns why the node would not get or keep the role; null if it would. A forced copy need not keep it, since
-    /// handing it on loses nothing more.
+    /// Simulates the command, and returns why the node would not get or keep the promoted role; null if it would. A
+    /// forced node only has to get the role, because a later handover to another node loses no further data.
     /// </summary>
     private string? WhyIneffective(NodeId node)
     {
@@ -124,20 +139,22 @@ internal sealed class SwitchoverValidator(
         var later = WithDatabaseState(
             PlanSimulator.ApplyDecisions(decisions, after), state => GetStateAfterSwitchover(state, node));
         if (DryRun.SimulateSituation(later).After.HomesOf(_group).Contains(node)) return null;
+        // Unsteady holds the nodes that resources avoid, for one of the reasons in the message.
         return situation.Unsteady.Contains(node)
             ? $"{NameOf(node)} is degraded, has a full disk, or was fenced repeatedly, so it would not keep the role"
             : $"its scores would take the role from {NameOf(node)} again; change them, or use 'ocf resource move'";
     }
 
     /// <summary>
-    /// Returns the state after the switchover, with the previous primary streaming from the new one. Only then does it
-    /// compete for the role.
+    /// Returns the database's state after the switchover, with the previous primary streaming from the new one. The
+    /// simulation needs that, because the previous primary competes for the role only once it streams.
     /// </summary>
     private static DatabaseState GetStateAfterSwitchover(DatabaseState state, NodeId primary)
     {
         if (state.ServingPrimary is not { } previous) return state;
         var asStandby =
             previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } };
+        // The sync rule lists the standbys whose flush a commit awaits. There the old primary replaces the new one.
         var otherAwaited = state.Record.Rule.Awaited.Where(copy => copy.Node != primary);
         return state.With(asStandby) with
         {
@@ -151,7 +168,8 @@ internal sealed class SwitchoverValidator(
 
     /// <summary>
     /// Returns the situation in which the node is forced. A dry run normally treats a promotion in progress as
-    /// successful, but this command exists for one that fails, so it is undone here.
+    /// successful. But an operator forces a node because promotions fail, so each instance that is promoted only by
+    /// that assumption is set back to started.
     /// </summary>
     private Situation BuildForcedSituation(NodeId node)
     {
@@ -163,6 +181,7 @@ internal sealed class SwitchoverValidator(
         return WithDatabaseState(declined, state => state with { Record = state.Record.WithForcedNode(node) });
     }
 
+    /// <summary>Returns the situation with a changed state of this group's database, if it has one.</summary>
     private Situation WithDatabaseState(Situation before, Func<DatabaseState, DatabaseState> change)
     {
         if (Copies is not { } copies || before.Databases?.ToArray() is not { } databases) return before;

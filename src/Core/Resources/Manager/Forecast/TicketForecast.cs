@@ -7,19 +7,27 @@ namespace Ocf.Resources;
 /// Predicts how well this site could run the resources of one arbitrated ticket, whether or not it holds the ticket.
 /// A <see cref="TicketBinding"/> ties one resource to the ticket; a resource is "missing" if it does not run.
 /// </summary>
-/// <param name="plan">The plan that was made from <c>now</c>.</param>
+/// <remarks>
+/// An arbitrated ticket is one that an arbiter leases to one site at a time. The result, a <see cref="TicketUse"/>,
+/// tells how many resources would be missing here (the shortfall), and whether the ticket may move to a better site.
+/// </remarks>
+/// <param name="plan">The plan that was made from <c>situation</c>.</param>
 internal sealed class TicketForecast(string ticket, Situation situation, Plan plan)
 {
     private readonly TicketBinding[] _bindings =
         [.. TicketBinding.ListAll(situation.Configuration).Where(each => each.Ticket == ticket)];
 
-    /// <summary>The sum of the fail counts of its resources.</summary>
+    /// <summary>The sum of the fail counts of the ticket's resources on all members.</summary>
     public long FailCountSum => _bindings.Sum(
         each => situation.Members.Select(node => (long)situation.Table[node, each.Resource.Index].FailCount).Sum());
 
-    /// <summary>Whether a loss of quorum leaves none of its resources active.</summary>
-    public bool StopsWithoutQuorum => !Array.Exists(_bindings, each => IsRunning(each, situation.Table))
-        || (!IsPinned && Cluster.Properties.NoQuorumPolicy is not (NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore));
+    /// <summary>Whether a loss of quorum leaves none of the ticket's resources active.</summary>
+    public bool StopsWithoutQuorum => !IsAnyResourceRunning || (!IsPinned && DoesQuorumPolicyStopResources);
+
+    private bool IsAnyResourceRunning => Array.Exists(_bindings, each => IsRunning(each, situation.Table));
+
+    private bool DoesQuorumPolicyStopResources =>
+        Cluster.Properties.NoQuorumPolicy is not (NoQuorumPolicy.Freeze or NoQuorumPolicy.Ignore);
 
     private ClusterConfiguration Cluster => situation.Configuration;
 
@@ -28,9 +36,14 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
     /// for an operator, or the site could not release the ticket. In the last case a handover would only stop what
     /// still runs.
     /// </summary>
-    private bool IsPinned => Cluster.Properties.MaintenanceMode || Cluster.Properties.StopAllResources
-        || situation.Maintenance.Overlaps(situation.Members) || !(plan.Fence | plan.NotKnownOff).IsEmpty
-        || _bindings.Select(GroupOf).Any(NeedsOperator);
+    private bool IsPinned =>
+        IsOperatorAtWork || HasUnfencedNodes || _bindings.Select(GroupOf).Any(NeedsOperator);
+
+    private bool IsOperatorAtWork => Cluster.Properties.MaintenanceMode || Cluster.Properties.StopAllResources
+        || situation.Maintenance.Overlaps(situation.Members);
+
+    /// <summary>Whether a node that is still to be fenced, or is not known off, may run resources.</summary>
+    private bool HasUnfencedNodes => !(plan.Fence | plan.NotKnownOff).IsEmpty;
 
     private bool NeedsOperator(ResourceGroup group) => !situation.IsManaged[group.Index]
         || plan.Obstacles[group.Index].Kind is ObstacleKind.StopFailed or ObstacleKind.Blocked or ObstacleKind.KeptDown
@@ -42,11 +55,11 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
     {
         var missingNow = FindMissing(situation.Table);
         var isServing = !missingNow.Exists(IsEnabled);
-        // What would be missing if this site held the arbitrated tickets.
+        // What would be missing if this site held all arbitrated tickets, since a resource may need two of them.
         var missing =
             isServing ? missingNow : PredictMissing(situation, Cluster.ArbitratedTickets.Select(each => each.Id));
 
-        // A resource may need two tickets, and the resources of two tickets may exclude each other.
+        // The resources of two tickets may also exclude each other, so try this ticket alone and use the better result.
         if (!isServing && missing.Count > 0 && Cluster.ArbitratedTickets.Count > 1)
         {
             var missingWithThisTicketOnly = PredictMissing(situation, [ticket]);
@@ -56,13 +69,17 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         // While probes are pending, no resource is blamed and the ticket stays.
         if (missing.Count > 0 && Array.Exists(plan.Obstacles, each => each.Kind == ObstacleKind.WaitsForProbe))
             return new TicketUse(ticket, GetShortfall(missing), IsServing: isServing);
+
+        // The ticket may move away only if this site holds it, does not serve it, and has not pinned it.
         var mayMove = !isServing && !IsPinned && situation.Tickets.Any(each => each.Id == ticket);
 
-        // The forecast assumes that each start succeeds, so a resource that keeps failing is counted separately.
+        // The prediction assumes that each start succeeds. If it therefore finds every enabled resource running,
+        // although one keeps failing in fact, add that resource to the shortfall.
         if (!missing.Exists(IsEnabled) && keepsFailing && missingNow.Find(IsEnabled) is { } failing)
             return new TicketUse(ticket, missing.Count + 1, failing.Resource.Id, MayMove: mayMove);
 
         var shortfall = GetShortfall(missing);
+        // The resource to name in the result: an enabled one if possible.
         var blamed = missing.Find(IsEnabled) ?? missing.FirstOrDefault();
         var shouldMove = mayMove && missing.Exists(IsEnabled) && FailsRegardlessOfCommands();
         return new TicketUse(ticket, shortfall, blamed?.Resource.Id ?? "", isServing, shouldMove);
@@ -72,8 +89,9 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         binding.Resource.Instance?.Owner.Id ?? binding.Resource.Id;
 
     /// <summary>
-    /// Returns the number of missing resources, or <c>Unusable</c> if all are missing. A site with an unpromoted
-    /// instance stays usable as a last resort, because the agent may report a score only once its site has the ticket.
+    /// Returns the number of missing resources, or <c>Unusable</c> if all are missing. A resource that runs but is not
+    /// promoted counts as missing. Unless the ticket is pinned, such a resource keeps the site usable as a last resort,
+    /// because its agent may report a promotion score only once the site has the ticket.
     /// </summary>
     private int GetShortfall(List<TicketBinding> missing)
     {
@@ -93,6 +111,7 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
     {
         var allTrue = Cluster.Groups.Select(_ => true).ToArray();
         var unrestricted = situation with
+        // IsWanted says, by group, whether the group is enabled.
         {
             IsWanted = allTrue, IsManaged = allTrue,
             EnabledMemberCounts = [.. Cluster.Groups.Select(each => each.Members.Count)],
@@ -137,9 +156,12 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
     private bool IsEnabled(TicketBinding binding)
     {
         var group = GroupOf(binding);
-        return situation.IsWanted[group.Index]
-            && binding.Resource.Index - group.Members[0].Index < situation.GetEnabledMemberCount(group)
-            && !(binding.IsPromotedOnly && group.StaysUnpromoted);
+        if (!situation.IsWanted[group.Index]) return false;
+        // Only the members before the group's first disabled one run.
+        var positionInGroup = binding.Resource.Index - group.Members[0].Index;
+        if (positionInGroup >= situation.GetEnabledMemberCount(group)) return false;
+        var needsDisabledRole = binding.IsPromotedOnly && group.StaysUnpromoted;
+        return !needsDisabledRole;
     }
 
     private ResourceGroup GroupOf(TicketBinding binding) =>

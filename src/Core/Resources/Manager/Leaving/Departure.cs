@@ -9,10 +9,21 @@ namespace Ocf.Resources;
 /// instead (<see cref="Detachments"/>).
 /// </summary>
 /// <remarks>
+/// A leave has these steps:
+/// <list type="number">
+/// <item><see cref="BeginLeaving"/> reports the leave to the coordinator, which moves this node's resources away. If
+/// there is no coordinator to do that, the node leaves alone: it stops its resources itself.</item>
+/// <item>If some resources may be unmanaged or in maintenance, the node probes for them. If only such resources remain
+/// running, it announces a detach, and waits until the members have stored that announcement.</item>
+/// <item>The coordinator grants the leave or the detach. A node that leaves alone needs no grant.</item>
+/// <item><see cref="TryFinish"/> raises <see cref="LeftCluster"/>, after which the process may end.</item>
+/// </list>
+/// <para>
 /// This folder handles nodes that leave the cluster. <c>Departure</c> runs on the leaving node, and
 /// <c>DepartureGrants</c> decides on the coordinator when it may go, after <c>VoteHandover</c> has secured the quorum.
 /// <c>LockedNodeEvictor</c> asks locked members to leave, and <c>QuorumLossHandler</c> cuts the power of a node without
 /// quorum if the policy says so.
+/// </para>
 /// </remarks>
 /// <param name="sendReport">Sends this node's <see cref="MemberReport"/> to the coordinator.</param>
 internal sealed class Departure(ManagerView view, OperatorDecisions decisions, Action<Effects> sendReport)
@@ -33,11 +44,17 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
 
     // The confirmation that members have stored this node's detach; null until one arrives.
     private DetachRecorded? _detachConfirmation;
+
+    // The values in the last report to the coordinator. A change of either needs a new report.
     private (bool IsDetaching, bool IsDetached) _lastReported;
 
     // Whether probes have yet to show if this node runs resources that the cluster must not stop.
     private bool _awaitsProbes;
+
+    // Whether the node has only resources that the cluster must not stop, and so detaches.
     private bool _leavesResourcesRunning;
+
+    // Whether this node has had quorum at any time in this incarnation.
     private bool _hadQuorum;
 
     // Whether the node may end with everything stopped.
@@ -50,9 +67,10 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     private bool _isStorageCut;
     private bool _isStorageUnused;
 
+    // Whether the node was told not to wait for a coordinator, even if the view has one.
     private bool _mustLeaveAlone;
 
-    /// <summary>The view whose members were all asked to leave, by a stop of the cluster.</summary>
+    /// <summary>The view whose members were all asked to leave, by a stop of the cluster; null if none.</summary>
     public ViewId? ClusterStopView { get; set; }
 
     /// <summary>Whether this node was asked to leave.</summary>
@@ -76,8 +94,9 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     public bool IsDetaching => _awaitsProbes || (_leavesResourcesRunning && !IsDetached);
 
     /// <summary>
-    /// Whether the node is ready to exit with its resources running. Unless a majority knows of the detach, that is
-    /// safe only if the next quorum would have a device fence the node.
+    /// Whether the node is ready to exit with its resources running. The danger is that a later quorum, unaware of the
+    /// detach, counts this node as off and starts those resources a second time. That cannot happen if a majority has
+    /// stored the detach, or if such a quorum would first have a device fence this node.
     /// </summary>
     public bool IsDetached
     {
@@ -86,7 +105,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             if (!_leavesResourcesRunning) return false;
             if (IsKnownToMajority) return true;
             if (MayBeAssumedOff) return false;
-            return _detachConfirmation?.View == view.Id || view.LastQuorumDecision is { Quorate: false };
+            // A device would fence this node, so it is enough that the members know, or that there is no quorum.
+            return IsDetachStoredInView || view.LastQuorumDecision is { Quorate: false };
         }
     }
 
@@ -95,7 +115,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         get
         {
             if (IsLeaving) yield return LeavingFinding.Of();
-            if (_leavesResourcesRunning && !IsDetached && _detachConfirmation?.View == view.Id)
+            var isDetachBlocked = _leavesResourcesRunning && !IsDetached && IsDetachStoredInView;
+            if (isDetachBlocked)
                 yield return MayHaveStartedWatchdog ? KeepsWatchdogFinding.Of() : NeedsMajorityFinding.Of();
         }
     }
@@ -103,12 +124,19 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// <summary>Whether there is no coordinator to move this node's resources or grant its leave.</summary>
     private bool IsLeavingAlone => !view.IsQuorate || _mustLeaveAlone;
 
+    /// <summary>Whether the members of the current view have stored the detach. They need not be a majority.</summary>
+    private bool IsDetachStoredInView => _detachConfirmation?.View == view.Id;
+
     private bool IsKnownToMajority => _detachConfirmation is { IsByMajority: true };
 
-    /// <summary>Whether the others might count this node as off without having a device fence it.</summary>
+    /// <summary>
+    /// Whether the others might count this node as off without having a device fence it: because they rely on its
+    /// watchdog, or because fencing or <c>startup-fencing</c> is disabled.
+    /// </summary>
     private bool MayBeAssumedOff => MayHaveStartedWatchdog
         || view.Configuration.Properties is not { FencingEnabled: true, StartupFencing: true };
 
+    /// <summary>A plain watchdog starts with the first quorum. That of a poison pill does not wait for one.</summary>
     private bool MayHaveStartedWatchdog =>
         view.Configuration.FindWatchdog(view.Self) is { } watchdog && (_hadQuorum || watchdog.IsPoisonPill);
 
@@ -116,6 +144,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     {
         Invariant.That(!IsLeaving && !HasLeft);
         IsLeaving = true;
+        // Probe first if any resource may be one that the cluster must not stop: the cluster or a node is in
+        // maintenance, or a group is unmanaged.
         _awaitsProbes = decisions.IsUnderMaintenance || !decisions.State.Maintenance.IsEmpty
             || decisions.IsManaged.Contains(false);
         effects.Raise(new NodeLeaving(StopNow: IsLeavingAlone) { ProbesFirst = _awaitsProbes });
@@ -141,6 +171,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         if (IsLeaving && !HasLeft) effects.Raise(new NodeLeaving(StopNow: true));
     }
 
+    /// <summary>Records the events on which the leave depends. <see cref="TryFinish"/> acts on them.</summary>
     public void Handle(in Input input)
     {
         switch (input.Event)
@@ -192,6 +223,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             Detaches = detaches,
             KeepsWatchdog = detaches && !IsKnownToMajority,
             Restarts = Restarts,
+            // EndsBoot says that nothing runs here any more. A node that is fenced from its storage may leave while
+            // resources that use the storage have yet to stop.
             EndsBoot = _mayLeave && (!_isStorageCut || _isStorageUnused),
             AwaitsSpace = AwaitsSpace,
         });

@@ -8,6 +8,15 @@ namespace Ocf.Resources;
 /// needed for quorum waits for the other leaving members, because without quorum their resources would stop in no
 /// order, and a watchdog would reset them meanwhile (scenario <c>a-shutdown-of-all-nodes-lets-a-slow-stop-end</c>).
 /// </summary>
+/// <remarks>
+/// A member is drained once it runs nothing. It is detached once it is ready to exit with resources running. Either way
+/// it passes through the stages of <c>LeaveProgress</c>:
+/// <list type="number">
+/// <item>Detected: <see cref="Advance"/> finds it drained or detached, and sets a timer for one token timeout.</item>
+/// <item>Ready: that timer has fired.</item>
+/// <item>Granted: <see cref="MustWait"/> finds nothing left to wait for, and the permission to go is sent.</item>
+/// </list>
+/// </remarks>
 internal sealed class DepartureGrants(
     ManagerView view, MemberReports reports, PendingActionTracker actions, LockedNodeEvictor locked)
 {
@@ -16,6 +25,7 @@ internal sealed class DepartureGrants(
     /// </summary>
     private static readonly TimeSpan StuckTimeout = TimeSpan.FromSeconds(40);
 
+    // Gives the deciding vote to the members that stay, before a member that has it leaves.
     private VoteHandover _handover = new(view);
 
     // The progress of the leaving members that run nothing, and of those that leave resources running.
@@ -24,23 +34,29 @@ internal sealed class DepartureGrants(
 
     // The members that were sent a QuorumEnding, and so will leave too.
     private NodeSet _warned;
+
+    // Whether the timer for StuckTimeout has been set in this view.
     private bool _isTimerSet;
 
     // Whether StuckTimeout has expired in this view.
     private bool _isOverdue;
 
+    /// <summary>Asks the members to leave that an operator has locked out of the cluster.</summary>
     public LockedNodeEvictor Locked => locked;
 
+    /// <summary>Tracks the members that leave only because the quorum ends, and that restart at once.</summary>
     public ReturningNodeTracker Returning { get; } = new(view);
 
     /// <summary>
-    /// Called before granting a leave that ends the quorum. If it returns false, <see cref="SiteClosed"/> follows.
+    /// Called before granting a leave that ends the quorum. It returns false while the site's tickets are being
+    /// released; <see cref="SiteClosed"/> then follows, and the grant is tried again.
     /// </summary>
     public Func<Effects, bool> MayEndQuorum { get; set; } = _ => true;
 
     /// <summary>The members that the nodes ready to go are waiting for.</summary>
     public NodeSet AwaitedNodes { get; private set; }
 
+    /// <summary>The members at the ready stage. A detached one counts only while it still reports that state.</summary>
     private NodeSet ReadyToGo => _drained.Ready | (_detached.Ready & reports.Detached);
 
     /// <summary>Clears the state. A new view starts from its members' reports.</summary>
@@ -67,7 +83,8 @@ internal sealed class DepartureGrants(
         foreach (var node in locked.PendingNodes)
             if (IsDrained(node))
                 locked.OnDrained(node, effects);
-        foreach (var node in reports.Leaving - reports.Detaching - _drained.Detected)
+        var drainCandidates = reports.Leaving - reports.Detaching - _drained.Detected;
+        foreach (var node in drainCandidates)
         {
             if (!IsDrained(node)) continue;
             _drained.Detected += node;
@@ -75,7 +92,8 @@ internal sealed class DepartureGrants(
             effects.After(view.Configuration.Timing.Token, new DepartureKnown(view.Id, node));
         }
 
-        foreach (var node in reports.Detached - _detached.Detected - _drained.Detected)
+        var newlyDetached = reports.Detached - _detached.Detected - _drained.Detected;
+        foreach (var node in newlyDetached)
         {
             _detached.Detected += node;
             effects.After(view.Configuration.Timing.Token, new DetachDue(view.Id, node));
@@ -90,10 +108,23 @@ internal sealed class DepartureGrants(
     /// </summary>
     public void OnTimer(Event timer, Effects effects)
     {
-        if (timer is DepartureKnown known && known.View == view.Id) _drained.Ready += known.Node;
-        else if (timer is DetachDue due && due.View == view.Id) _detached.Ready += due.Node;
-        else if (timer is DeparturesOverdue overdue && overdue.View == view.Id) _isOverdue = true;
-        else if (timer is not SiteClosed closed || closed.View != view.Id) return;
+        switch (timer)
+        {
+            case DepartureKnown known when known.View == view.Id:
+                _drained.Ready += known.Node;
+                break;
+            case DetachDue due when due.View == view.Id:
+                _detached.Ready += due.Node;
+                break;
+            case DeparturesOverdue overdue when overdue.View == view.Id:
+                _isOverdue = true;
+                break;
+            case SiteClosed closed when closed.View == view.Id:
+                break; // The release of the tickets no longer holds up the last leave.
+            default:
+                return;
+        }
+
         Invariant.That(view.IsHead && _drained.Detected.Contains(_drained.Ready));
         GrantDueLeaves(effects);
     }
@@ -122,18 +153,23 @@ internal sealed class DepartureGrants(
     /// </summary>
     private bool MustWait(NodeId node, Effects effects)
     {
+        // The other members that have no permission to go yet.
         var remaining = view.Members - _drained.Granted - _detached.Granted - node;
-        // Wait for detaching nodes: they need a majority, which the last node of a pair is not.
+        // Wait for detaching nodes: they need a majority to store their detach, and the last node of a pair is none.
         var awaited = reports.Detaching & remaining;
         if (MustWaitForReturn(node, remaining, effects) is { } mustWait) return mustWait;
 
-        // Drained members go together. Otherwise the first ones could be back before the last have gone, and would have
-        // to leave again for their watchdogs (scenario a-restart-of-most-watchdog-nodes-ends).
+        // Count no drained member as staying, so that all of them go together. Otherwise the first ones could be back
+        // before the last have gone, and would have to leave again for their watchdogs
+        // (scenario a-restart-of-most-watchdog-nodes-ends).
         var staying = (remaining - _drained.Detected) & view.Configuration.MemberNodes;
-        var voteHeirs = staying - reports.Leaving - _warned;
-        if (_handover.MustDelayLeave(staying, voteHeirs, effects)) return true;
-        if (view.LastQuorumDecision is { Quorate: true } && !view.Quorum.WouldHaveQuorum(view.Configuration, staying))
+        var voteRecipients = staying - reports.Leaving - _warned;
+        if (_handover.MustDelayLeave(staying, voteRecipients, effects)) return true;
+        var endsQuorum =
+            view.LastQuorumDecision is { Quorate: true } && !view.Quorum.WouldHaveQuorum(view.Configuration, staying);
+        if (endsQuorum)
         {
+            // Keep the quorum until every member that leaves, or must leave with the quorum, is ready to go too.
             WarnOfQuorumEnd(remaining - reports.Leaving - _warned, effects);
             awaited = ((reports.Leaving | _warned) & remaining) - ReadyToGo;
             if (awaited.IsEmpty) return !MayEndQuorum(effects);
@@ -143,12 +179,16 @@ internal sealed class DepartureGrants(
     }
 
     /// <summary>
-    /// Whether the node must wait for the members that restart after a <c>QuorumEnding</c> warning. A member that has
-    /// joined since the warning has quorum together with the restarting members. If everyone left at once, it would
-    /// lose the quorum and have to leave too. So the restarting members go first, while the members that leave for
-    /// longer still provide their votes (scenario <c>a-returning-node-ends-the-need-to-leave-with-the-quorum</c>).
+    /// Whether the node must wait for the returning members: those that restart after a <c>QuorumEnding</c> warning.
+    /// Suppose that a new member has joined since the warning, and has quorum together with the returning members. If
+    /// everyone left at once, the new member would lose the quorum and have to leave too. So the returning members go
+    /// first, while the members that leave for longer still provide their votes
+    /// (scenario <c>a-returning-node-ends-the-need-to-leave-with-the-quorum</c>).
     /// </summary>
-    /// <returns>Null if this ordering is not needed, or would not preserve the quorum.</returns>
+    /// <returns>
+    /// True if the node must wait, and false if it may go at once. Null leaves the decision to the caller's other
+    /// rules: this ordering is not needed, would not preserve the quorum, or has no node left to wait for.
+    /// </returns>
     private bool? MustWaitForReturn(NodeId node, NodeSet remaining, Effects effects)
     {
         var returning = Returning.Nodes;
@@ -156,9 +196,11 @@ internal sealed class DepartureGrants(
         if (returning.IsEmpty || staying.IsEmpty) return null;
         var quorumDependsOnReturn = !HasQuorum(staying) && HasQuorum(staying | returning);
         if (!quorumDependsOnReturn) return null;
-        // A returning node goes at once if the others keep the quorum. Otherwise it waits for those that have gone.
-        if (returning.Contains(node) && HasQuorum(remaining & view.Configuration.MemberNodes)) return false;
-        var awaited = returning.Contains(node) ? returning - remaining - node : returning;
+        var isReturning = returning.Contains(node);
+        // A returning node goes at once if the others keep the quorum.
+        if (isReturning && HasQuorum(remaining & view.Configuration.MemberNodes)) return false;
+        // Otherwise it waits until the returning nodes that have already gone are back. Any other node waits for all.
+        var awaited = isReturning ? returning - remaining - node : returning;
         return TryWaitFor(awaited, effects) ? true : null;
 
         bool HasQuorum(NodeSet nodes) => view.Quorum.WouldHaveQuorum(view.Configuration, nodes);
@@ -177,8 +219,8 @@ internal sealed class DepartureGrants(
     }
 
     /// <summary>
-    /// Warns the staying nodes with a watchdog that the quorum is ending. A node with a poison pill needs no warning,
-    /// because reading its disk feeds its watchdog.
+    /// Warns the staying nodes with a watchdog that the quorum is ending, because without quorum their watchdogs would
+    /// reset them. A node with a poison pill needs no warning, because reading its disk feeds its watchdog.
     /// </summary>
     private void WarnOfQuorumEnd(NodeSet staying, Effects effects)
     {
@@ -204,6 +246,7 @@ internal sealed class DepartureGrants(
         return false;
     }
 
+    /// <summary>Whether the node runs nothing: no resource, no pending action, and no deleted resource.</summary>
     private bool IsDrained(NodeId node)
     {
         Invariant.That(reports.Reported.Contains(node));
@@ -216,7 +259,8 @@ internal sealed class DepartureGrants(
     /// <summary>The leaving nodes that have reached each stage.</summary>
     /// <param name="Detected">The coordinator has found them drained or detached.</param>
     /// <param name="Ready">
-    /// One token has passed since they were found, so nodes that were stopped at the same time have reported that.
+    /// One token timeout has passed since they were detected. By then, other nodes that were told to stop at the same
+    /// time have reported that they leave too.
     /// </param>
     /// <param name="Granted">They have been sent the permission to go.</param>
     private record struct LeaveProgress(NodeSet Detected, NodeSet Ready, NodeSet Granted);

@@ -10,7 +10,11 @@ namespace Ocf.Resources;
 /// <param name="CannotFlush">The primary acknowledges no commit, because it cannot write WAL to its disk.</param>
 /// <param name="IsUnreachable">The primary listens on none of its node's addresses.</param>
 /// <param name="IsFull">A disk of the primary is full, so writes fail.</param>
-/// <param name="UndoneInPart">See <see cref="DatabaseCopies.UndoneInPart"/>.</param>
+/// <param name="Procedure">The latest restart, restore, upgrade or undo; null if there has been none.</param>
+/// <param name="UndoneInPart">
+/// Where the data is, if the undoing of an upgrade was cancelled halfway; otherwise null. See
+/// <see cref="DatabaseCopies.UndoneInPart"/>.
+/// </param>
 [Wire]
 internal sealed partial record DatabaseSummary(
     [Max(WireBounds.Id)] string Id,
@@ -25,6 +29,8 @@ internal sealed partial record DatabaseSummary(
 
 /// <summary>The status of a database's latest procedure: a restart, a restore, an upgrade or its undoing.</summary>
 /// <param name="Awaited">The nodes for which its stage waits.</param>
+/// <param name="IsCheckOnly">True for a dry run, which ends after the checking stage.</param>
+/// <param name="Failure">Why the procedure has failed; empty if it has not.</param>
 /// <param name="Result">The result of a restore that has replaced the data.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record ProcedureSummary(
@@ -33,7 +39,7 @@ internal sealed partial record ProcedureSummary(
     [Max(DatabaseProcedure.MaxFailure)] string Failure,
     [Since(FeatureLevel.VerifiedRestores)] RestoreResult? Result = null)
 {
-    /// <summary>Whether the procedure is still in progress.</summary>
+    /// <summary>Whether the procedure is in progress. Only the stages Done and Failed are not before Done.</summary>
     public bool IsOpen => Stage < DatabaseStage.Done;
 
     /// <summary>
@@ -86,7 +92,8 @@ internal sealed partial record ProcedureSummary(
 /// know a new phase.
 /// </param>
 /// <param name="Job">
-/// The current job. The jobs after <see cref="CopyJob.Copy"/> have no <c>CopyPhase</c>, for the same reason.
+/// The long task that the copy's agent is running. A fetch, a restore and an upgrade show only here, because earlier
+/// clients would not know a new <c>CopyPhase</c> for them.
 /// </param>
 /// <param name="Facts">
 /// Details of a running server. The slots in it are the primary's slots that this copy lacks.
@@ -211,7 +218,10 @@ internal static class DatabaseCopyFormatter
     /// <summary>Formats a position as PostgreSQL writes a <c>pg_lsn</c>.</summary>
     public static string FormatLsn(ulong position) => $"{position >> 32:X}/{position & uint.MaxValue:X}";
 
-    /// <summary>Formats a size in the units of <c>pg_size_pretty</c>, rounded down.</summary>
+    /// <summary>
+    /// Formats a size in the units of <c>pg_size_pretty</c>, rounded down. A unit is used once the size reaches ten of
+    /// it. Shifts by 10, 20 and 30 bits convert between bytes and kB, MB and GB.
+    /// </summary>
     public static string FormatSize(ulong bytes) => bytes switch
     {
         < 10UL << 10 => $"{bytes} bytes",

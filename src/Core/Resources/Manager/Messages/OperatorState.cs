@@ -9,9 +9,12 @@ namespace Ocf.Resources;
 /// <param name="Banned">The nodes on which it must not run.</param>
 /// <param name="IsManaged">Overrides the configured <c>is-managed</c>; null for no override.</param>
 /// <param name="Moving">
-/// For a move that is withdrawn unless it succeeds: its target, or the banned node that the group is to leave.
+/// The node of a checked move that is in progress; null if there is none. A checked move is withdrawn unless it
+/// succeeds. The node is the move's target or, if the move is a ban, the node that the group is to leave.
 /// </param>
-/// <param name="IsSwitchover">The move is a switchover, which is removed even when it has succeeded.</param>
+/// <param name="IsSwitchover">
+/// The move in <c>Moving</c> is a switchover. Unlike an ordinary move, it leaves no <c>Preferred</c> node behind.
+/// </param>
 [Wire, ReleasedAt(3)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct GroupOverride(
@@ -35,9 +38,12 @@ public readonly partial record struct GroupOverride(
 /// The operators' decisions that must outlive every node, such as standby nodes and disabled, enabled or moved groups.
 /// Only the coordinator changes it. Each version is numbered by the view of the change and a counter.
 /// </summary>
+/// <param name="Epoch">The epoch of the view in which this version was made.</param>
+/// <param name="Change">The number of this version within that epoch, from 1.</param>
+/// <param name="Overrides">The decisions about groups and their members, with at most one entry for each id.</param>
 /// <param name="Taken">The idempotency keys of the most recent commands, by which repetitions are recognised.</param>
 /// <param name="Lifetimes">The lifetimes of the moves and bans that expire.</param>
-/// <param name="Locked">The nodes that are not to be members (<see cref="LockedNodeEvictor"/>).</param>
+/// <param name="Locked">The nodes that an operator has locked out (<see cref="LockedNodeEvictor"/>).</param>
 /// <param name="Followed">The last configuration revision whose renames have been applied to the decisions.</param>
 [Wire, ReleasedAt(4)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -94,6 +100,7 @@ public sealed partial record OperatorState(
     public bool IsManaged(ResourceGroup group) =>
         !group.IsUnderMaintenance && (WordOn(group.Id).IsManaged ?? group.IsManaged);
 
+    /// <summary>Returns the node to which an operator has moved the group; null if there is none.</summary>
     public NodeId? PreferredNode(ResourceGroup group)
     {
         foreach (var entry in Overrides)
@@ -108,12 +115,14 @@ public sealed partial record OperatorState(
     public OperatorState After(
         ulong epoch, OperatorAction action, NodeId node, string group, string once = "", long until = 0)
     {
-        var change = OperatorActionKind.Of(action).Change
+        var kind = OperatorActionKind.Of(action);
+        var applyCommand = kind.Change
             ?? throw new InvariantViolation($"the operator's action {action} changes nothing that members keep");
         var lifetimes = Lifetimes.Where(each => !each.IsReplacedBy(action, node, group));
-        if (until != 0 && OperatorActionKind.Of(action).HasLifetime)
+        if (until != 0 && kind.HasLifetime)
             lifetimes = lifetimes.Append(new Lifetime(group, action == OperatorAction.Ban ? node : null, until));
-        var next = change(this, node, group).WithNextVersion(epoch, once) with { Lifetimes = [.. lifetimes] };
+        var next = applyCommand(this, node, group).WithNextVersion(epoch, once) with { Lifetimes = [.. lifetimes] };
+        // A checked move in progress ends with a new move, with a clear (Unmove), or with a ban of its node.
         var replacesMove = WordOn(group).Moving is { } moving
             && (action is OperatorAction.Move or OperatorAction.Unmove
                 || (action == OperatorAction.Ban && node == moving));
@@ -121,7 +130,8 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>
-    /// Returns the state after a request, including the countdown and the move check that it asks for.
+    /// Returns the state after a request. Besides a command, a request may ask for a checked move (<c>IsMove</c>), and
+    /// for a move or ban to end after a countdown of <c>Lifetime</c> seconds.
     /// </summary>
     internal OperatorState After(ulong epoch, OperatorRequest request)
     {
@@ -146,20 +156,29 @@ public sealed partial record OperatorState(
             && Lifetimes.Count == before.Lifetimes.Count && Lifetimes.All(before.Lifetimes.Contains);
     }
 
-    /// <summary>Whether an earlier attempt may have been carried out, although the state lacks its key.</summary>
+    /// <summary>
+    /// Whether an earlier attempt of the request may have been carried out, although <see cref="Taken"/> lacks its
+    /// idempotency key. The list evicts its oldest key when it is full.
+    /// </summary>
     internal bool MayHaveLostKeyOf(OperatorRequest request)
     {
-        var isFull = Taken.Count == MaxIdempotencyKeys;
-        // The key of a restart or similar command is stored only after the members have begun to execute it.
-        if (request.IsRetry) return isFull || OperatorActionKind.Of(request.Action).Change is null;
-        return isFull && request.KeyBefore is { } before && !Taken.Contains(before);
+        var mayHaveEvictedKeys = Taken.Count == MaxIdempotencyKeys;
+        // A command without a Change, such as a restart, changes no decision. Its key is stored only after the members
+        // have begun to execute it, so it may have been executed without leaving a key.
+        if (request.IsRetry) return mayHaveEvictedKeys || OperatorActionKind.Of(request.Action).Change is null;
+        // KeyBefore is the newest key that the sender knew when it sent the request in an earlier view. While that key
+        // is still here, the request's own key, which is newer, cannot have been evicted.
+        return mayHaveEvictedKeys && request.KeyBefore is { } before && !Taken.Contains(before);
     }
 
     /// <summary>False if the command would make the state too long to be sent.</summary>
     internal bool HasRoomFor(OperatorAction action, NodeId node, string group, long until)
     {
         var kind = OperatorActionKind.Of(action);
-        if (kind.Change is null || kind.Subject == OperatorSubject.Node || action == OperatorAction.Unmove) return true;
+        var addsNoEntry =
+            kind.Change is null || kind.Subject == OperatorSubject.Node || action == OperatorAction.Unmove;
+        if (addsNoEntry) return true;
+        // Measure the state without its idempotency keys, for which MaxBytes leaves room.
         var writer = new WireWriter();
         new OperatorRecord(After(Epoch, action, node, group, once: "", until) with { Taken = [] }).Encode(writer);
         return writer.Length <= MaxBytes;
@@ -175,8 +194,8 @@ public sealed partial record OperatorState(
         var next = this with { Epoch = epoch, Change = Epoch == epoch ? Change + 1 : 1 };
         if (idempotencyKey != "")
             next = next with { Taken = [.. Taken.TakeLast(MaxIdempotencyKeys - 1), idempotencyKey] };
-        // Even a command that changes nothing gets a new number, so that a state held only by a lost coordinator cannot
-        // win when it returns.
+        // Even a command that changes nothing gets a new number. A lost coordinator may hold a later version that no
+        // other node has seen, and that version must not count as newer than this one when the coordinator returns.
         Invariant.That(next.IsNewerThan(this));
         return next;
     }
@@ -193,8 +212,9 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>
-    /// Returns the state without the decisions about deleted things, and without those that only repeat the
-    /// configuration, which would override its next change. Returns null if there is nothing to remove.
+    /// Returns the state without two kinds of decisions: those about deleted nodes and resources, and those that only
+    /// repeat the configuration. The latter would silently override a later change of the configuration. Returns null
+    /// if there is nothing to remove.
     /// </summary>
     internal OperatorState? PruneOrNull(ClusterConfiguration configuration)
     {
@@ -207,6 +227,7 @@ public sealed partial record OperatorState(
             Maintenance = Maintenance & nodes,
             Locked = Locked & nodes,
             Overrides =
+            // Drop the entries of which nothing is left after pruning.
                 [.. Overrides.Select(PruneEntry)
                     .Where(entry => entry != new GroupOverride(entry.Group, IsWanted: null))],
             Lifetimes = [.. Lifetimes.Where(each => configuration.FindGroup(each.Group) >= 0)],
@@ -229,7 +250,8 @@ public sealed partial record OperatorState(
                     IsSwitchover: entry.IsSwitchover && IsConfigured(entry.Moving));
             }
 
-            // The entry is about a member of a group, or about something deleted.
+            // The entry is about a member of a group, or about something deleted. A member has only an enabled state,
+            // which is kept if it differs from the configured one.
             var differs = configuration.FindResource(entry.Group) is >= 0 and var member
                 && configuration.Resources[member].Started != entry.IsWanted;
             return new GroupOverride(entry.Group, differs ? entry.IsWanted : null);

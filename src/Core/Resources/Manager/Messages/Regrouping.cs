@@ -40,9 +40,10 @@ internal readonly partial record struct Heir(
 /// a node that restarts or skips revisions still knows what a command meant. Without it a rename would start a group
 /// that is disabled for a repair.
 /// </summary>
+/// <param name="Revision">The revision of the configuration that the change is to create.</param>
 /// <param name="Ids">
-/// The hash of the new groups. It identifies the change, because a different change may end up with that revision
-/// number.
+/// The <see cref="ComputeIdHash"/> of the new configuration. It identifies the change, because this change may fail and
+/// a different one may then get the same revision number.
 /// </param>
 [Wire, Since(FeatureLevel.Renames)]
 internal sealed partial record Regrouping(
@@ -54,29 +55,36 @@ internal sealed partial record Regrouping(
     public const int MaxHeirs = 100;
 
     /// <summary>Computes which ids of the next configuration inherit commands from ids of the previous one.</summary>
+    /// <remarks>
+    /// A resource outside any group counts as a group of one, which has the resource's id. For example, if the single
+    /// resources a and b are merged into the group g, then g inherits the bans and <c>unmanage</c> of both.
+    /// </remarks>
     public static Heir[] ComputeHeirs(ClusterConfiguration previous, ClusterConfiguration next)
     {
         var renamed = RenameDetector.FindRenames(previous.Resources, next.Resources);
-        // For each resource that remains: its old group, its old id, its new id and its new group.
+        // One element for each resource that still exists in the next configuration.
         var moves =
             from old in previous.Groups
             from member in old.Members
             let id = renamed.GetValueOrDefault(member.Id, member.Id)
             where next.FindResource(id) >= 0
-            select (Group: old.Id, Member: member.Id, Id: id, Into: next.Groups[next.FindGroupWith(id)].Id);
+            select (OldGroup: old.Id, OldId: member.Id, NewId: id, NewGroup: next.Groups[next.FindGroupWith(id)].Id);
         var heirs = new List<Heir>();
-        foreach (var newGroup in moves.GroupBy(each => each.Into))
+        foreach (var movesIntoGroup in moves.GroupBy(each => each.NewGroup))
         {
             // The new group is a merger if its members come from more than one old group.
-            var isMerged = newGroup.DistinctBy(each => each.Group).Count() > 1;
-            foreach (var (group, member, id, into) in newGroup)
+            var isMerged = movesIntoGroup.DistinctBy(each => each.OldGroup).Count() > 1;
+            foreach (var (oldGroup, oldId, newId, newGroup) in movesIntoGroup)
             {
-                // If the old group has the resource's id, the resource keeps that id, and with it its own 'disable'.
-                var kindIfUnmerged = group == id ? Inheritance.Placement : Inheritance.All;
+                // The new group inherits from the old group. If the old group had the id that the resource has now, a
+                // 'disable' of that id still applies to the resource, so the new group does not need it.
+                var kindIfUnmerged = oldGroup == newId ? Inheritance.Placement : Inheritance.All;
                 var kind = isMerged ? Inheritance.Limits : kindIfUnmerged;
-                heirs.Add(new(group, into, kind));
-                if (isMerged && group != into) heirs.Add(new(group, id, Inheritance.Disable));
-                if (member != group) heirs.Add(new(member, id, Inheritance.All));
+                heirs.Add(new(oldGroup, newGroup, kind));
+                // In a merger, a 'disable' of the old group goes to the resource, so that it stops no other member.
+                if (isMerged && oldGroup != newGroup) heirs.Add(new(oldGroup, newId, Inheritance.Disable));
+                // A member of a group keeps its own commands under its new id.
+                if (oldId != oldGroup) heirs.Add(new(oldId, newId, Inheritance.All));
             }
         }
 
@@ -91,11 +99,13 @@ internal sealed partial record Regrouping(
     {
         foreach (var change in regroupings.GroupBy(each => each.Revision))
         {
-            if (change.Key <= state.Followed || change.Key > cluster.Agreed.Number) continue;
+            var revision = change.Key;
+            var currentRevision = cluster.Agreed.Number;
+            var isAlreadyApplied = revision <= state.Followed;
+            if (isAlreadyApplied || revision > currentRevision) continue;
             // For the current revision, the hash excludes regroupings of a different change with the same number.
-            var committed =
-                change.Where(each => change.Key < cluster.Agreed.Number || each.Ids == ComputeIdHash(cluster));
-            state = InheritCommands(state, committed.SelectMany(each => each.Heirs)) with { Followed = change.Key };
+            var committed = change.Where(each => revision < currentRevision || each.Ids == ComputeIdHash(cluster));
+            state = InheritCommands(state, committed.SelectMany(each => each.Heirs)) with { Followed = revision };
         }
 
         return state;
@@ -120,14 +130,14 @@ internal sealed partial record Regrouping(
         var state = before;
         foreach (var (from, to, kind) in heirs)
         {
+            // WordOn returns the overrides that operators have set for an id.
             var inherited = SelectInherited(before.WordOn(from), kind);
             var existing = state.WordOn(to);
             var inheritsNothing = inherited == new GroupOverride(from, null);
             if (inheritsNothing) continue;
-            // A lifetime carries over only with a ban or move that the heir does not have yet.
-            var lifetimes = before.Lifetimes.Where(each => each.Group == from && (each.Banned is { } node
-                ? (inherited.Banned - existing.Banned).Contains(node)
-                : inherited.Preferred is not null && existing.Preferred is null));
+            var lifetimes =
+                before.Lifetimes.Where(each => each.Group == from && IsLifetimeInherited(each, inherited, existing));
+            // The heir keeps a move of its own, and otherwise gets the inherited one. The other fields are merged.
             var hasOwnMove = existing.Preferred is not null || existing.Moving is not null;
             var merged = (hasOwnMove ? existing : inherited) with
             {
@@ -144,6 +154,14 @@ internal sealed partial record Regrouping(
         return state;
     }
 
+    /// <summary>Whether a lifetime carries over: only with a ban or move that the heir does not have yet.</summary>
+    private static bool IsLifetimeInherited(Lifetime lifetime, GroupOverride inherited, GroupOverride existing)
+    {
+        if (lifetime.Banned is { } node) return (inherited.Banned - existing.Banned).Contains(node);
+        // A lifetime without a banned node belongs to a move.
+        return inherited.Preferred is not null && existing.Preferred is null;
+    }
+
     /// <summary>Returns false if either value is false. Otherwise returns true if either is true, or null.</summary>
     private static bool? ChooseStricter(bool? first, bool? second) => first == false ? false : second ?? first;
 
@@ -153,6 +171,7 @@ internal sealed partial record Regrouping(
         Inheritance.All => overrides,
         Inheritance.Placement => overrides with { IsWanted = null },
         Inheritance.Disable => new(overrides.Group, overrides.IsWanted == false ? false : null),
+        // Inheritance.Limits
         _ => new(overrides.Group, IsWanted: null, IsManaged: overrides.IsManaged == false ? false : null,
             Banned: overrides.Banned),
     };

@@ -20,14 +20,20 @@ internal sealed partial record ConfinedNodes(ViewId View, ulong Revision, NodeSe
 /// </summary>
 /// <remarks>
 /// The configuration alone does not prove confinement, because a resource may have been given its scope while it ran
-/// elsewhere. Once a node has reported all such resources stopped, only a new revision can start one there. Members
-/// keep a copy of the set, because the coordinator may be lost with a site.
+/// elsewhere. Once a node has reported all such resources stopped, only a new revision can start one there.
+/// <para>
+/// The head of the view (its oldest member, which is the coordinator if there is quorum) computes the set from the
+/// members' reports, and sends it to them. Members keep that copy, because the coordinator may be lost with a site.
+/// Each member sends its revision and its copy to the head, which learns from them whether its own revision is the
+/// newest, and whose copy is out of date.
+/// </para>
 /// </remarks>
 internal sealed class ConfinementTracker(ManagerView view)
 {
     private NodeSet _confinedNodes;
 
-    // In this view: the members that have sent their revision, the newest of those, and who needs a copy.
+    // In this view: the members that have sent their revision, the newest of those revisions, and the members whose
+    // copy of the set may differ from this node's.
     private NodeSet _reportedMembers;
     private ulong _newestRevision;
     private NodeSet _membersNeedingCopy;
@@ -43,6 +49,7 @@ internal sealed class ConfinementTracker(ManagerView view)
 
     private ulong Revision => view.Configuration.Agreed.Number;
 
+    /// <summary>Whether the protocol level supports confinement, and some group has a <c>quorum-scope</c>.</summary>
     private bool IsInUse =>
         view.Current is { Level: >= FeatureLevel.Confinement }
         && ZoneQuorum.GetOrCreate(view.Configuration).ScopedGroups.Length > 0;
@@ -61,7 +68,7 @@ internal sealed class ConfinementTracker(ManagerView view)
 
     public void OnReconfigured(ClusterConfiguration previous, Effects effects)
     {
-        // A skipped revision may have had any scopes.
+        // The set stays valid only if the scopes do. If this node has skipped a revision, that one may have had any.
         var keepsScopes = Revision == previous.Agreed.Number + 1 && PreservesScopes(previous, view.Configuration);
         _confinedNodes = keepsScopes ? _confinedNodes & view.Configuration.AllNodes : NodeSet.Empty;
         _membersNeedingCopy = view.Members;
@@ -79,8 +86,10 @@ internal sealed class ConfinementTracker(ManagerView view)
     /// </summary>
     public bool Handle(NodeId from, ConfinedNodes confined)
     {
+        // On an ordinary member: adopt the coordinator's set, if both have the same revision.
         if (!view.IsHead && view.IsFromCoordinator(from, confined.View) && confined.Revision == Revision)
             _confinedNodes = confined.Nodes;
+        // The rest runs on the head, for a member's report.
         if (!view.IsReportFor(from, confined.View)) return false;
         _reportedMembers += from;
         _newestRevision = Math.Max(_newestRevision, confined.Revision);
@@ -108,6 +117,7 @@ internal sealed class ConfinementTracker(ManagerView view)
         // A member becomes confined once all resources of other zones are stopped on it, and stays so until one is seen
         // active there. An unknown state changes nothing.
         var nodes = (_confinedNodes - runningForeignResources) | (view.Members - notProvenConfined);
+        // A changed set goes to all members, and an unchanged one only to those whose copy may differ.
         var receivers = (nodes == _confinedNodes ? _membersNeedingCopy : view.Members) - view.Self;
         _confinedNodes = nodes;
         _membersNeedingCopy = NodeSet.Empty;

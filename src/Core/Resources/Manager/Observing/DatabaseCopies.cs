@@ -7,6 +7,11 @@ namespace Ocf.Resources;
 /// Derives the role and phase of each copy of a database from the agents' reports. A report outlives its agent, so it
 /// counts only on nodes where the instance runs.
 /// </summary>
+/// <remarks>
+/// A procedure is an operator's restart, restore or upgrade of the database, or the undoing of an upgrade. A
+/// <see cref="ServerPlace"/> is a major version with the paths of its programs and data. The record's <c>Former</c> is
+/// saved from before the last upgrade, and is not null while that upgrade can be undone.
+/// </remarks>
 /// <param name="stateOn">Returns the state of the instance on a member; unknown if the member has not reported.</param>
 /// <param name="isCurrent">
 /// Whether this node's state is up to date. If not, another primary may have been elected, so no standby counts as
@@ -49,8 +54,9 @@ internal sealed class DatabaseCopies(
     }
 
     /// <summary>
-    /// The location of the data if the undoing of an upgrade was cancelled after it had set the old version's
-    /// parameters; otherwise null.
+    /// Where the upgraded data is, if an undo of the upgrade was cancelled halfway; otherwise null. Halfway means that
+    /// no procedure is in progress, and the upgrade is not undone, yet the resource's parameters already name the old
+    /// version. <c>Successor</c> is where the upgraded database ran when the undo began.
     /// </summary>
     public ServerPlace? UndoneInPart =>
         state.Record is { Former: { } previous, Procedure: not { IsOpen: true } } && IsConfiguredFor(previous.Place)
@@ -64,9 +70,14 @@ internal sealed class DatabaseCopies(
     /// </summary>
     public ServerPlace? StrandedDataPlace => state.Record switch
     {
+        // An upgrade has failed, so the data is still where it was before.
         { Former: null, Procedure: { Stage: DatabaseStage.Failed, From: { } from } } => PlaceIfNewerVersionRuns(from),
-        { Former: null, Procedure: { Stage: >= DatabaseStage.Following, Goal: (DatabaseTask.Undo, _, { } to, _) } } =>
-            PlaceIfNewerVersionRuns(to),
+        // An undo has reached the stage Following, Done or Failed, and no upgrade is left to undo, so the data is at
+        // the undo's destination.
+        {
+            Former: null,
+            Procedure: { Stage: >= DatabaseStage.Following, Goal: { Task: DatabaseTask.Undo, Place: { } to } },
+        } => PlaceIfNewerVersionRuns(to),
         _ => null,
     };
 
@@ -96,12 +107,19 @@ internal sealed class DatabaseCopies(
             situation is { Quorate: true, IsStale: false });
 
     public DatabaseSummary Summarize() => new(
-        resource.Id, Settings.Mode.ToString().ToLowerInvariant(),
-        (RunningNodes | Nodes.Where(node => state.ReportOf(node) is not null)).Select(SummarizeCopy),
-        IsBlocked: PrimaryCopy is { Rule: { IsAlone: false } rule }
-            && !rule.Awaited.Any(each => GetPhase(each.Node) == CopyPhase.Streaming),
-        CannotFlush: PrimaryCopy is { CannotFlush: true }, IsUnreachable: PrimaryCopy is { IsUnreachable: true },
-        Procedure: Procedure, IsFull: PrimaryCopy is { Room: DiskRoom.Full }, UndoneInPart: UndoneInPart);
+        resource.Id,
+        Replication: Settings.Mode.ToString().ToLowerInvariant(),
+        Copies: (RunningNodes | Nodes.Where(node => state.ReportOf(node) is not null)).Select(SummarizeCopy),
+        IsBlocked: AreCommitsBlocked,
+        CannotFlush: PrimaryCopy is { CannotFlush: true },
+        IsUnreachable: PrimaryCopy is { IsUnreachable: true },
+        Procedure: Procedure,
+        IsFull: PrimaryCopy is { Room: DiskRoom.Full },
+        UndoneInPart: UndoneInPart);
+
+    /// <summary>Whether the primary's commits await a synchronous standby, but none of those streams.</summary>
+    private bool AreCommitsBlocked => PrimaryCopy is { Rule: { IsAlone: false } rule }
+        && !rule.Awaited.Any(each => GetPhase(each.Node) == CopyPhase.Streaming);
 
     /// <summary>Whether the resource's version parameter names the version of the given server location.</summary>
     public bool IsConfiguredFor(ServerPlace place) =>
@@ -115,8 +133,10 @@ internal sealed class DatabaseCopies(
         var role = phase switch
         {
             CopyPhase.Running => CopyRole.Primary,
-            // Load balancers go by the role, and a standby may stream although no client gets a session.
-            _ when copy.Server < ServerState.Standby => CopyRole.None,
+            // A server that is down or starting admits no session, although it may already stream. It gets no role,
+            // because load balancers send clients to a copy according to its role.
+            _ when copy.Server is ServerState.Down or ServerState.Starting => CopyRole.None,
+            // A standby is synchronous if the primary's commits await it.
             CopyPhase.Streaming when state.Record.Rule.Awaited.Contains(new(node, copy.Id)) => CopyRole.SyncStandby,
             CopyPhase.Streaming or CopyPhase.Waiting => CopyRole.Standby,
             _ => CopyRole.None,
@@ -127,8 +147,8 @@ internal sealed class DatabaseCopies(
         if (fault == "" && phase == CopyPhase.Streaming && !copy.IsSource) fault = "it admits no session";
         return new CopySummary(
             cluster.NameOf(node), role, phase, walEnd.Timeline, walEnd.Lsn,
-            phase == CopyPhase.Streaming ? state.GetLagBytes(node) : null,
-            phase is CopyPhase.Rewinding or CopyPhase.Copying ? copy.Percent : null,
+            Lag: phase == CopyPhase.Streaming ? state.GetLagBytes(node) : null,
+            Percent: phase is CopyPhase.Rewinding or CopyPhase.Copying ? copy.Percent : null,
             fault, IsIncomplete: phase == CopyPhase.Empty && copy.IsIncomplete,
             Job: phase is CopyPhase.Copying or CopyPhase.Waiting ? copy.Job : CopyJob.None,
             Facts: isRunning && copy.Facts is { } facts ? facts with { Slots = state.GetMissingSlots(node) } : null);
@@ -142,7 +162,8 @@ internal sealed class DatabaseCopies(
 
     private CopyPhase GetPhase(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : stateOn(node) switch
     {
-        // Under maintenance no monitor notices that the server has ended.
+        // The agent's report says that the server is down, but the instance still counts as promoted. That happens
+        // under maintenance, where no monitor runs.
         ResourceState.Promoted when state.ReportOf(node) is { Copy.Server: ServerState.Down } => CopyPhase.Stopped,
         ResourceState.Promoted => CopyPhase.Running,
         ResourceState.Starting => CopyPhase.Starting,
@@ -153,7 +174,8 @@ internal sealed class DatabaseCopies(
     };
 
     /// <summary>
-    /// Returns a standby's phase. Either end of a stream may be the first to notice that it has broken.
+    /// Returns a standby's phase; the first matching arm wins. Either end of a stream may be the first to notice that
+    /// it has broken, so a standby counts as streaming only while both it and the primary report the stream.
     /// </summary>
     private CopyPhase GetStandbyPhase(NodeId node, LocalCopy copy) => copy switch
     {
@@ -162,6 +184,7 @@ internal sealed class DatabaseCopies(
         { Job: CopyJob.Fetch } => CopyPhase.Waiting,
         { IsIncomplete: true } => CopyPhase.Empty,
         _ when state.Record.IsForeign(copy) => CopyPhase.Foreign,
+        // An obstacle is the reason why the copy could not follow its last upstream server.
         { Obstacle: not FollowObstacle.None } => CopyPhase.Diverged,
         { Data: not CopyData.Whole, Server: ServerState.Down } => CopyPhase.Empty,
         { Data: not CopyData.Whole } or { Server: ServerState.Down or ServerState.Primary } => CopyPhase.Starting,

@@ -36,6 +36,8 @@ internal sealed class DiskShortageTracker(ClusterConfiguration configuration, Di
 
     // Whether Full has changed since the timer was last set.
     private bool _hasFullSetChanged;
+
+    // The number of the latest settling timer. A timer with another number is stale.
     private long _timerNumber = previous?._timerNumber ?? 0;
 
     public NodeSet Low { get; private set; } = previous?.Low ?? NodeSet.Empty;
@@ -53,6 +55,7 @@ internal sealed class DiskShortageTracker(ClusterConfiguration configuration, Di
     public bool Apply(AttributesChanged changed)
     {
         var before = Full;
+        // A whole list has all attributes, and not only the changes.
         if (changed.IsWhole)
         {
             Low = NodeSet.Empty;
@@ -61,13 +64,14 @@ internal sealed class DiskShortageTracker(ClusterConfiguration configuration, Di
         for (var i = 0; i < changed.Changes.Count; i++)
         {
             var (name, value) = changed.Changes[i];
-            if (name != AttributeName.DiskStatus(name.Owner) || configuration.FindNode(name.Owner) is not { } node)
-                continue;
+            var isDiskStatus = name == AttributeName.DiskStatus(name.Owner);
+            if (!isDiskStatus || configuration.FindNode(name.Owner) is not { } node) continue;
             Low = value == AttributeName.DiskIsLow ? Low + node : Low - node;
             Full = value == AttributeName.DiskIsFull ? Full + node : Full - node;
         }
 
         _hasFullSetChanged |= Full != before;
+        // Once the attributes have been current, only OnSettled updates Avoided. Before that, update it at once.
         if (_wereAttributesCurrent) return false;
         _wereAttributesCurrent = changed.IsCurrent;
         return UpdateAvoided();

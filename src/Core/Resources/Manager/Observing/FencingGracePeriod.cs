@@ -7,9 +7,15 @@ namespace Ocf.Resources;
 /// <summary>
 /// Decides when a node that dropped out of the view may be fenced. Fencing waits for a grace period, because membership
 /// often passes through a short transitional view, and a node whose heartbeats still reach a member will probably
-/// rejoin. A silent node gets a short grace period, until the view has lasted for two <c>join</c> intervals. A node
-/// that is still heard gets a long one. A node whose grace period has expired is called missed.
+/// rejoin.
 /// </summary>
+/// <remarks>
+/// Each new view sets two <see cref="ViewLasted"/> timers. The short one lasts two <c>join</c> intervals, and ends the
+/// grace of the silent nodes. The long one (<c>IsPatienceOver</c>) lasts <c>Timing.Patience</c>, a little over two
+/// token timeouts, or a multiple of that. It ends the grace of the nodes that are still heard. A node whose grace has
+/// ended is called missed, and is in <see cref="GraceExpired"/>. Nodes that were never seen have a separate timer,
+/// <c>dc-deadtime</c>.
+/// </remarks>
 internal sealed class FencingGracePeriod(ManagerView view)
 {
     // The factors by which a slow disk and bad links lengthen the long grace period.
@@ -18,6 +24,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
 
     // Who hears whom, as last reported by liveness; null before the first report.
     private Connectivity? _connectivity;
+
+    // The nodes whose heartbeats reach this node or another member.
     private NodeSet _heard;
 
     // Nodes that never count as missed: those whose restart is awaited, and those that are being removed.
@@ -36,6 +44,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
 
     // The end of the latest extension of the long grace period.
     private Instant _graceDeadline;
+
+    // Whether the dc-deadtime timer has been set since nodes were last added.
     private bool _isDeadtimeStarted;
 
     // How often nodes have been added. A dc-deadtime timer with an older count is stale.
@@ -46,7 +56,10 @@ internal sealed class FencingGracePeriod(ManagerView view)
     /// </summary>
     public bool IsDeadtimeOver { get; private set; }
 
-    /// <summary>See <see cref="Situation.IsRegrouping"/>. It ends with the first quorate view that lasts.</summary>
+    /// <summary>
+    /// Whether the nodes are applying a change of the configuration, or have just done so. That ends once a quorate
+    /// view has outlasted the long grace period, or <c>dc-deadtime</c> has expired.
+    /// </summary>
     public bool IsRegrouping { get; private set; } = view.Configuration.Agreed.IsNew;
 
     /// <summary>The nodes that have been out of the view for longer than a transitional view would last.</summary>
@@ -55,7 +68,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     /// <summary>The nodes whose heartbeats reach this node or another member.</summary>
     public NodeSet HeardNodes => _heard;
 
-    /// <summary>See <see cref="Situation.Rejoining"/>.</summary>
+    /// <summary>The nodes outside the view that a member hears, and that still have time to join.</summary>
     public NodeSet Rejoining => (_heard & view.Configuration.AllNodes) - view.Members - GraceExpired;
 
     /// <summary>The nodes that are in contact with this one, and this one.</summary>
@@ -72,7 +85,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
             if (_connectivity is null) return NodeSet.Empty;
             var flapping = _connectivity.Flapping & view.Members;
             var withSmallMtu = _connectivity.NarrowAmong(view.Members & view.Configuration.MemberNodes);
-            return 2 * flapping.Count < view.Members.Count ? flapping | withSmallMtu : withSmallMtu;
+            var isMinorityFlapping = 2 * flapping.Count < view.Members.Count;
+            return isMinorityFlapping ? flapping | withSmallMtu : withSmallMtu;
         }
     }
 
@@ -88,7 +102,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
         _isLongGraceOver = false;
         var timing = view.Configuration.Timing;
         effects.After(timing.Join + timing.Join, new ViewLasted(newView.Id, IsPatienceOver: false));
-        // A node with a slow disk is left out at first, and must persist a promise before it can rejoin.
+        // A node with a slow disk is left out of the view at first. To rejoin, it must write its promise for the next
+        // view to that disk, so it gets more time.
         var hasAbsentSlowDisk = _connectivity?.SlowDisks.Overlaps(_heard - newView.Nodes) == true;
         _waitsForBadLinks = HasMemberWithBadLinks();
         var factorWithGoodLinks = hasAbsentSlowDisk ? SlowDiskGraceFactor : 1;
@@ -102,7 +117,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     public void OnQuorate(Effects effects)
     {
         Invariant.That(view.IsQuorate);
-        IsRegrouping &= !_isLongGraceOver;
+        if (_isLongGraceOver) IsRegrouping = false;
         if (_isDeadtimeStarted) return;
         _isDeadtimeStarted = true;
         effects.After(view.Configuration.Properties.DcDeadtime, new DeadtimeOver(_nodeAdditionCount));
@@ -117,13 +132,17 @@ internal sealed class FencingGracePeriod(ManagerView view)
         IsRegrouping = IsRegrouping || view.IsOutdated;
         GraceExpired &= view.Configuration.AllNodes;
         Invariant.That(previousNodes.Contains(GraceExpired));
-        if (previousNodes.Contains(view.Configuration.AllNodes)) return;
+        var hasAddedNodes = !previousNodes.Contains(view.Configuration.AllNodes);
+        if (!hasAddedNodes) return;
         IsDeadtimeOver = false;
         _isDeadtimeStarted = false;
         _nodeAdditionCount++;
     }
 
-    /// <summary>Once the peer of a pair is off, gives its remote nodes time to attach to the survivor.</summary>
+    /// <summary>
+    /// Once the other node of a two-node cluster is off, gives its remote nodes time to attach to the survivor.
+    /// <paramref name="standings"/> is what fencing knows about the absent nodes.
+    /// </summary>
     public void OnStandings(Instant now, Standings standings, Effects effects)
     {
         var cluster = view.Configuration;
@@ -134,7 +153,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
 
     /// <summary>
     /// Restarts the grace period of absent remote nodes that are heard. A remote node attaches only to a partition that
-    /// may act, so its time to join begins then (a-late-quorum-awaits-a-remote-node-that-has-rebooted).
+    /// may act, so its time to join must begin when the partition may
+    /// (scenario <c>a-late-quorum-awaits-a-remote-node-that-has-rebooted</c>).
     /// </summary>
     public void AwaitRemoteNodes(Instant now, Effects effects) =>
         ExtendGrace(now, (_heard & view.Configuration.RemoteNodes) - view.Members, effects);
@@ -179,9 +199,10 @@ internal sealed class FencingGracePeriod(ManagerView view)
     }
 
     /// <summary>
-    /// Exempts nodes that were off, and have been in no quorate view since. After a withdrawn proposal, fencing no
-    /// longer knows that they are off, and would power off a removed node (scenario
-    /// <c>a-node-that-joins-again-holds-up-its-removal</c>).
+    /// Exempts from fencing the dismissed nodes: those that are being removed, and that no view may admit any more.
+    /// They were off, and have been in no quorate view since. But after a withdrawn proposal, fencing no longer knows
+    /// that they are off, so without this exemption it would power off a removed node
+    /// (scenario <c>a-node-that-joins-again-holds-up-its-removal</c>).
     /// </summary>
     private bool OnDismissed(NodesDismissed dismissed)
     {
@@ -191,24 +212,26 @@ internal sealed class FencingGracePeriod(ManagerView view)
     }
 
     /// <summary>
-    /// Whether most nodes lose many heartbeats of some member. That member may be the reason why a node that others
-    /// hear is absent, so the absent node gets more time to join or to go on without that member
-    /// (nodes-that-still-doubt-a-healed-member-are-not-fenced).
+    /// Whether some member has bad links to most of the nodes that this node hears. A node that is heard but absent may
+    /// be staying out because of that member. The absent node therefore gets more time, either to join or to form a
+    /// view without that member (scenario <c>nodes-that-still-doubt-a-healed-member-are-not-fenced</c>).
     /// </summary>
     private bool HasMemberWithBadLinks()
     {
         if (_connectivity is not { Hears: var heard }) return false;
         Invariant.That(!heard.Contains(view.Self));
-        foreach (var member in view.Members & (heard + view.Self))
+        var heardAndSelf = heard + view.Self;
+        foreach (var member in view.Members & heardAndSelf)
         {
-            var badLinks = _connectivity.BadLinksOf(member, heard + view.Self, heard + view.Self);
+            var badLinks = _connectivity.BadLinksOf(member, peers: heardAndSelf, witnesses: heardAndSelf);
             if (badLinks.IsEmpty) continue;
 
             // A link may lose so much that it counts as silent rather than lossy, so also count the nodes that do not
             // hear this member. Ignore those that hear no member at all (scenario
             // a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
-            badLinks |=
-                _connectivity.DeafTo(NodeSet.Of(member), heard - member) - _connectivity.DeafTo(view.Members, heard);
+            var deafToMember = _connectivity.DeafTo(NodeSet.Of(member), heard - member);
+            var deafToAllMembers = _connectivity.DeafTo(view.Members, heard);
+            badLinks |= deafToMember - deafToAllMembers;
             var hasMostlyBadLinks = badLinks.Count > 1 && 2 * badLinks.Count > heard.Count;
             if (hasMostlyBadLinks) return true;
         }
@@ -230,6 +253,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
             return false;
         }
 
+        // A long timer that fires before the deadline has been superseded by an extension.
         _isLongGraceOver |= lasted.IsPatienceOver && now >= _graceDeadline;
         if (!IsRegrouping || !_isLongGraceOver || !view.IsQuorate) return false;
         IsRegrouping = false;
@@ -260,10 +284,12 @@ internal sealed class FencingGracePeriod(ManagerView view)
     /// <summary>Recomputes the set of missed nodes. Returns true if it has changed.</summary>
     public bool UpdateGraceExpired()
     {
-        // An isolated node has lost all others, and would not know which are really gone when it is back.
+        // Decide nothing without quorum. An isolated node has lost all others, and when it is back it could not tell
+        // which of them are really gone.
         if (!_isShortGraceOver || !view.IsQuorate || view.Current is null) return false;
         var lost = view.Configuration.AllNodes - view.Members - _restarting - _dismissed;
-        if (GraceExpired.Contains(lost)) return false;
+        if (GraceExpired.Contains(lost)) return false; // All of them are missed already.
+        // A returning node is heard again, though not yet for long enough to be in _heard.
         var silent = lost - _heard - (_connectivity?.Returning ?? NodeSet.Empty);
         var isWaitOver = _isLongGraceOver && !IsAnyMemberInNewerView();
         var expired = GraceExpired | (isWaitOver ? lost : silent);
@@ -282,8 +308,12 @@ internal sealed class FencingGracePeriod(ManagerView view)
         Invariant.That(view.Current is not null);
         if (_connectivity is null) return false;
         foreach (var member in view.Members & _connectivity.Hears)
-            if (ViewId.FromPacked(_connectivity.Said[member.Index].Beacon).CompareTo(view.Id) > 0)
-                return true;
+        {
+            // The beacon in a member's last heartbeat is the id of the view that it has installed.
+            var memberView = ViewId.FromPacked(_connectivity.Said[member.Index].Beacon);
+            if (memberView.CompareTo(view.Id) > 0) return true;
+        }
+
         return false;
     }
 

@@ -16,9 +16,9 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class ManagerView(ClusterConfiguration configuration, NodeId self)
 {
-    // The hash of the last vote configuration in which this node was the only member. Its view keeps those votes until
-    // an added node joins, and planning must go on meanwhile (scenario
-    // a-single-node-recovers-resources-while-its-new-peer-is-away).
+    // The hash of the votes in the last configuration that had this node as its only member; null if there was none.
+    // After a second node is added, the view keeps the old votes until that node joins. Planning must go on meanwhile,
+    // so those votes stay valid (scenario a-single-node-recovers-resources-while-its-new-peer-is-away).
     private ulong? _singleNodeVotesHash;
 
     /// <summary>The hash of the configuration's settings, which is compared with the hash in node reports.</summary>
@@ -35,6 +35,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// <summary>The quorum rules and witness contacts, from which the effect of a departure is predicted.</summary>
     public QuorumForecast Quorum { get; private set; }
 
+    /// <summary>What fencing knows about the nodes outside the view, such as which of them are off.</summary>
     public AbsentNodeTracker Standings { get; } = new();
 
     public ClusterConfiguration Configuration => configuration;
@@ -72,9 +73,12 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Standings.OnView(Current);
         if (isNewView)
         {
-            Quorum = new(ViewQuorum.ForView(Current, configuration), IsHead ? NodeSet.Empty : null);
-            // A view can be outdated from its start: once all members use the same votes, an administrator may change
-            // them again.
+            // On the head, no member counts as reaching the witness until a WitnessReached event says so. The other
+            // members use null, which means unknown.
+            Quorum = new(
+                ViewQuorum.ForView(Current, configuration), MembersReachingWitness: IsHead ? NodeSet.Empty : null);
+            // Votes is the hash of the votes with which the view was formed, or zero at protocol level 1. A view can be
+            // outdated from its start: once all members use the same votes, an administrator may change them again.
             IsOutdated = Current.Votes != 0 && !HasValidVotes(Current);
         }
         IsQuorate = Authority.MayManage(decided.Quorate, configuration);
@@ -101,10 +105,14 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         if (configuration.MemberNodes.Count == 1) _singleNodeVotesHash = VoteChange.HashOf(configuration);
         configuration = next;
         SettingsHash = SettingList.Of(next).Hash;
+        // At older protocol levels, every change needs a new view. At newer ones, only a change of the votes does.
         IsOutdated = Current is not { Level: >= FeatureLevel.ChangesInView } || !HasValidVotes(Current);
     }
 
-    /// <summary>Whether the sender's configuration is compatible, so that both mean the same resources.</summary>
+    /// <summary>
+    /// Whether the sender's configuration is compatible, so that both mean the same resources. The report's hash is
+    /// zero at protocol level 1, where nodes with different configurations never share a view.
+    /// </summary>
     public bool IsCompatibleWith(NodeReport report) =>
         !IsOutdated && (report.Settings == 0 || SettingList.AgreeOnVital(report.Settings, SettingsHash));
 

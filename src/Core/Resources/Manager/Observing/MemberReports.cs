@@ -8,16 +8,26 @@ namespace Ocf.Resources;
 /// and exactly once while both sides run. But a report that arrives before the coordinator has installed the view is
 /// lost, so the coordinator also requests missing reports.
 /// </summary>
+/// <remarks>
+/// Each member sends two reports. Its resource report (<see cref="NodeReport"/>) has the state of every resource, and
+/// may come in several parts. Its <see cref="MemberReport"/> has the rest, such as whether it is leaving.
+/// </remarks>
 internal sealed class MemberReports(ManagerView view)
 {
     // By node: how many resources the parts of its report have covered so far.
     private int[] _reportedResourceCounts = new int[view.Configuration.Nodes.Count];
     private ResourceTable? _table;
+
+    // The members whose resource report is complete, and those whose MemberReport has arrived, in this view.
     private NodeSet _resourcesReported;
     private NodeSet _membersReported;
+
+    // The union of the Remembered sets in all member reports.
     private NodeSet _remembered;
 
-    // Members that may still begin an action with an id up to UpTo, which their reports would not show.
+    // After a change of the configuration, the coordinator revokes the actions that it has sent, up to the id UpTo.
+    // Nodes holds the members that have yet to confirm that. They may still begin such an action, which their reports
+    // would not show.
     private (NodeSet Nodes, long UpTo) _revoking;
 
     /// <summary>
@@ -25,16 +35,26 @@ internal sealed class MemberReports(ManagerView view)
     /// </summary>
     public ResourceTable Table => _table ??= new ResourceTable(view.Configuration);
 
+    /// <summary>The reported orphans: resources that a node still has, but the configuration does not.</summary>
     public ReportedOrphans Orphans { get; } = new();
 
     /// <summary>The nodes that some member has seen in a view since it started, or has learned were seen.</summary>
     public NodeSet Seen { get; private set; }
 
-    /// <summary>Nodes that earlier incarnations of some member have seen (<see cref="RememberedNodes"/>).</summary>
-    public NodeSet Remembered => view.Configuration.AllNodes
-        & (view.Current is { Level: < FeatureLevel.RememberedNodes } olderLevelView
-            ? RememberedNodes.FromLastSeen(olderLevelView.LastSeen)
-            : _remembered);
+    /// <summary>
+    /// Nodes that earlier incarnations of some member have seen (<see cref="RememberedNodes"/>). At older protocol
+    /// levels the members do not report them, so they are derived from the view.
+    /// </summary>
+    public NodeSet Remembered
+    {
+        get
+        {
+            var remembered = view.Current is { Level: < FeatureLevel.RememberedNodes } olderLevelView
+                ? RememberedNodes.FromLastSeen(olderLevelView.LastSeen)
+                : _remembered;
+            return view.Configuration.AllNodes & remembered;
+        }
+    }
 
     /// <summary>Members of the view that have reported that they leave.</summary>
     public NodeSet Leaving { get; private set; }
@@ -82,7 +102,8 @@ internal sealed class MemberReports(ManagerView view)
     }
 
     /// <summary>
-    /// Ignores reports from members that may have been sent actions, until each has confirmed the revocation.
+    /// Begins to revoke the actions up to that id. Any member that has reported its resources may have been sent one,
+    /// so its further reports are ignored until it has confirmed the revocation.
     /// </summary>
     public void BeginRevocation(long lastActionId) => _revoking = (_revoking.Nodes | _resourcesReported, lastActionId);
 
@@ -94,6 +115,7 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>Whether this part of a report follows the previous part, and may be accepted.</summary>
     public bool IsNextPart(NodeId from, NodeReport report)
     {
+        // First is the index of the first resource in this part. A part with index 0 begins the report anew.
         var isInSequence = report.First == 0 || report.First == _reportedResourceCounts[from.Index];
         return isInSequence
             && view.IsCompatibleWith(report)

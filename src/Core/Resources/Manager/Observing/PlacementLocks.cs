@@ -8,6 +8,10 @@ namespace Ocf.Resources;
 /// Stores each <see cref="PlacementLock"/> in the replicated state (paper 4.4.5). The coordinator writes and removes
 /// locks, but plans only with the locks that the replicated state already contains.
 /// </summary>
+/// <remarks>
+/// There are two kinds of lock. A shutdown lock ties a group to the node that left while running it
+/// (<c>shutdown-lock</c>). A lock without a node keeps a group stopped that was found running twice.
+/// </remarks>
 /// <param name="previous">
 /// The instance for the previous configuration in this incarnation, whose timers may still fire.
 /// </param>
@@ -87,8 +91,8 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     }
 
     /// <summary>
-    /// Releases the resource's lock before a cleanup or refresh, and returns true if there was one. The sender repeats
-    /// the request, which is then confirmed.
+    /// Submits the removal of the resource's lock before a cleanup or refresh, and returns true if there is a lock. In
+    /// that case the request is not confirmed yet. Its sender repeats it, and a repetition finds the lock gone.
     /// </summary>
     public bool TryReleaseFor(OperatorRequest request, Effects effects)
     {
@@ -107,10 +111,13 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     /// </summary>
     private bool HasEnded(Entry entry, in Situation situation, NodeSet fenced)
     {
-        // A lock without a node does not end here. An entry without a valid lock is always removed.
-        if (entry.Lock is not { Node: { } node } held) return entry.Lock is null;
+        if (entry.Lock is not { } held) return true; // An entry without a valid lock is always removed.
+        if (held.Node is not { } node) return false; // A lock without a node ends only by TryReleaseFor.
         Invariant.That(configuration.Properties.ShutdownLock);
+        // While the node is away, the lock ends when its time is up or the node has been fenced.
         if (!situation.Members.Contains(node)) return entry.IsExpired || fenced.Contains(node);
+        // The node is a member. If it is still leaving, the lock is yet to be needed. Otherwise the node is back, and
+        // the lock ends once the group runs or is disabled.
         var group = configuration.Groups[held.Group];
         return !situation.Leaving.Contains(node)
             && (situation.IsActive(group) || !situation.IsWanted[group.Index]);

@@ -9,14 +9,21 @@ namespace Ocf.Resources;
 /// their node.
 /// </summary>
 /// <remarks>
-/// A score may be outdated. It survives an absence of its node, during which the <c>pgsql</c> agent changes only the
-/// data status attribute, and a standby may compute its score from an outdated copy of that status. The committed data
-/// status therefore overrules the score (scenario <c>a-standby-that-was-cut-off-is-not-promoted-by-its-old-score</c>).
+/// The <c>pgsql</c> agent (the standard OCF agent for PostgreSQL, not Ocf's own) also keeps a data status attribute for
+/// each node, such as <c>LATEST</c>, <c>STREAMING|SYNC</c> or <c>DISCONNECT</c>. A score may be outdated in two ways.
+/// While a node is absent, <c>pgsql</c> changes the node's data status but leaves its score. And a standby may compute
+/// its score from an outdated copy of that status. The committed data status therefore overrules the score (scenario
+/// <c>a-standby-that-was-cut-off-is-not-promoted-by-its-old-score</c>).
+/// <para>
+/// This class also tracks the other attributes that decide a promotion: each <see cref="PromotionBan"/>, and the state
+/// of each database under Ocf's own agent.
+/// </para>
 /// </remarks>
 internal sealed class PromotionScores(ClusterConfiguration configuration)
 {
     private const string DataStatusSuffix = "-data-status";
 
+    // The bans of the promoted role, by the key of their attribute.
     private readonly SortedDictionary<string, PromotionBan> _bans = new(StringComparer.Ordinal);
 
     // By resource and node: the transient and permanent score attributes, and the data status that pgsql sets.
@@ -29,8 +36,9 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     public int?[,]? All { get; private set; }
 
     /// <summary>
-    /// The standbys of <c>pgsql</c> that would elect a new primary. Asynchronous ones have no score until then, since
-    /// any of them may be ahead. Each change creates a new list.
+    /// The streaming <c>pgsql</c> standbys that could become the primary if the agent held an election. They are listed
+    /// apart from the scores, because an asynchronous standby gets no score before the election: any of them may have
+    /// the newest data. Each change creates a new list.
     /// </summary>
     public IReadOnlyList<(int Resource, NodeId Node)> Electable { get; private set; } = [];
 
@@ -46,6 +54,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         new(AttributeName.Permanent, node, resource + DataStatusSuffix),
     ];
 
+    /// <summary>Applies changed attributes. A whole list (<c>IsWhole</c>) replaces all that was known.</summary>
     /// <returns>True if scores, bans or database states may have changed.</returns>
     public bool Apply(AttributesChanged changed)
     {
@@ -59,7 +68,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         var hasChanged = changed.IsWhole;
         foreach (var (name, value) in changed.Changes)
             hasChanged |= name.Scope == PromotionBan.Scope ? ApplyBan(name, value) : ApplyScoreOrStatus(name, value);
-        return ApplyDatabases(changed) | hasChanged;
+        var haveDatabasesChanged = ApplyDatabases(changed);
+        return haveDatabasesChanged || hasChanged;
     }
 
     /// <summary>Creates an empty state for each database, by resource index. Returns null if there is none.</summary>
@@ -102,6 +112,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         if (configuration.FindResource(id) is not (>= 0 and var resource)) return false;
         _reported ??= new (int?, int?, string?)[configuration.Resources.Count, configuration.Nodes.Count];
         ref var reported = ref _reported[resource, node.Index];
+        // PromotedResource is the resource that a score attribute is for. The name of a data status has none.
         var isScore = name.PromotedResource == id;
         if (!isScore) reported.Status = value;
         else if (name.Scope == AttributeName.Transient) reported.Transient = value is null ? null : Score.Parse(value);
@@ -127,8 +138,9 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
                 score = Score.MinusInfinity;
                 isElectable = false;
             }
-        if (isElectable != Electable.Contains((resource, node)))
-            Electable = isElectable ? [.. Electable, (resource, node)] : [.. Electable.Except([(resource, node)])];
+        var wasElectable = Electable.Contains((resource, node));
+        if (isElectable && !wasElectable) Electable = [.. Electable, (resource, node)];
+        if (!isElectable && wasElectable) Electable = [.. Electable.Except([(resource, node)])];
         All ??= new int?[configuration.Resources.Count, configuration.Nodes.Count];
         All[resource, node.Index] = score;
     }
@@ -143,19 +155,26 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     };
 
     /// <summary>
-    /// Whether the agent itself would refuse the promoted role with that status. The agent treats a missing status as a
-    /// first start, but a node that was added later may have any data
-    /// (an-added-node-is-not-promoted-before-it-has-streamed).
+    /// Whether a <c>pgsql</c> instance with that data status must not be promoted; false for any other agent. This
+    /// follows the agent's own rule, except for a missing status. The agent treats that as the first start of the
+    /// database. But if another node has a status, this node was added later, and may have any data
+    /// (scenario <c>an-added-node-is-not-promoted-before-it-has-streamed</c>).
     /// </summary>
     private bool IsOutdated(Resource resource, string? status) =>
         resource.Agent.EndsWith(":pgsql", StringComparison.Ordinal) && status switch
         {
-            // A missing status counts as outdated if some node has a status other than DISCONNECT.
-            null or "" => !configuration.AllNodes
-                .Where(node => _reported?[resource.Index, node.Index].Status is not (null or "" or "DISCONNECT"))
-                .IsEmpty,
+            null or "" => HasAnyNodeConnectedStatus(resource),
             "LATEST" or "STREAMING|SYNC" => false,
+            // An asynchronous standby may lack commits, which matters only if replication is meant to be synchronous.
             "STREAMING|ASYNC" => resource.Parameters.Any(each => each is { Key: "rep_mode", Value: "sync" }),
             _ => true,
         };
+
+    /// <summary>Whether some node has a data status for the resource, other than <c>DISCONNECT</c>.</summary>
+    private bool HasAnyNodeConnectedStatus(Resource resource)
+    {
+        var nodesWithStatus = configuration.AllNodes
+            .Where(node => _reported?[resource.Index, node.Index].Status is not (null or "" or "DISCONNECT"));
+        return !nodesWithStatus.IsEmpty;
+    }
 }

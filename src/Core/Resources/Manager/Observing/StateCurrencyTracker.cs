@@ -16,8 +16,14 @@ internal sealed record StartsHeld(bool AreHeld) : Event;
 /// everything committed before its view (paper 4.4.5). The timeout decides only when to proceed with the resources that
 /// need no such state.
 /// </summary>
+/// <remarks>
+/// In each view, the result on the coordinator is <c>Awaited</c> until a notice says that its copy is current. If two
+/// token timeouts pass first, it is <c>Stale</c>, and <see cref="StaleStatePolicy"/> limits what may be done.
+/// <c>Disputed</c> is worse than stale: nothing may start at all.
+/// </remarks>
 internal sealed class StateCurrencyTracker(ManagerView view)
 {
+    // How long the state may take to catch up in a view, in token timeouts.
     private const int TimeoutTokens = 2;
 
     // The last notice that the replicated state is current, with the view in which it was.
@@ -27,12 +33,17 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     private ViewId _timerStartedInView;
     private ViewId _timedOutInView;
 
-    // Whether this partition has no quorum, or is half of a pair without fencing.
+    // Whether this partition has no quorum, or is one node of a two-node cluster without fencing. If it acts all the
+    // same, it does so without a majority, so the replicated log has no leader.
     private bool _actsAlone;
 
-    // The latest StateBehind, RivalsChanged and StartsHeld events.
+    // Whether this node may lack committed changes, by the latest StateBehind event.
     private bool _isBehind;
+
+    // Whether nodes with an unrelated history serve with a quorum of their own, by the latest RivalsChanged event.
     private bool _hasRivals;
+
+    // The value of the latest StartsHeld event.
     private bool _areStartsHeld;
 
     /// <summary>
@@ -44,6 +55,7 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         var cluster = view.Configuration;
+        // Quorum.Rules is null if the view has no electorate.
         var isUnfencedHalf =
             PairRules.IsHalfOfPair(cluster, view.Members) && !cluster.Properties.FencingEnabled
                 && view.Quorum.Rules is null;
@@ -69,17 +81,20 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     {
         if (_hasRivals || _areStartsHeld) return StateFreshness.Disputed;
         if (view.Current is not { Level: >= FeatureLevel.ReplicatedState }) return StateFreshness.Current;
-        // An ordinary member only displays the plan. A partition that acts with neither a majority nor fencing never
-        // gets a log leader; the administrator who allowed that prefers the last copy of the state to an outage.
+        // Two kinds of node settle for a copy that was current at some time. A member that does not head the view only
+        // displays the plan. And a partition that acts alone never gets a log leader, so it could never catch up; the
+        // administrator who allowed it to act prefers the last copy of the state to an outage.
         if (!view.IsHead || _actsAlone) return wasCurrent ? StateFreshness.Current : StateFreshness.Stale;
         var isOverdue = _timedOutInView == view.Id;
         if (_lastCurrentNotice?.View != view.Id)
         {
+            // This node's copy has not been current in this view yet.
             if (!isOverdue) return StateFreshness.Awaited;
             return _isBehind ? StateFreshness.Disputed : StateFreshness.Stale;
         }
 
-        // This node's copy is current. Wait for joining members only if placement depends on attributes.
+        // This node's copy is current, but members that have just joined may have attribute changes that it lacks. Wait
+        // for those until the timeout, and only if placement depends on attributes.
         if (_lastCurrentNotice.HaveJoinersCaughtUp || isOverdue) return StateFreshness.Current;
         var readsAttributes = SchedulerModel.GetOrCreate(view.Configuration).Stale.ReadsAttributes;
         return readsAttributes ? StateFreshness.Awaited : StateFreshness.Current;

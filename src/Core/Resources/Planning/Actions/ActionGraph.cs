@@ -8,6 +8,15 @@ namespace Ocf.Resources.Scheduling;
 /// propagate along the links. <see cref="PropagateFlags"/> runs that propagation to a fixed point, after which the plan
 /// consists of the steps that are both.
 /// </summary>
+/// <remarks>
+/// A <see cref="Link"/> leads from a step <c>first</c> to a later step <c>then</c>, its follower. Its flags say:
+/// <list type="bullet">
+/// <item><c>RequiresThen</c>: if <c>first</c> is planned, <c>then</c> is required.</item>
+/// <item><c>RequiresFirst</c>: if <c>then</c> is required, so is <c>first</c>.</item>
+/// <item><c>NeedsFirst</c>: if <c>first</c> is impossible, so is <c>then</c>.</item>
+/// <item><c>NeedsFirstToAct</c>: like <c>NeedsFirst</c>, but only if <c>then</c> is required.</item>
+/// </list>
+/// </remarks>
 internal sealed class ActionGraph(int capacity)
 {
     // The work list: steps whose flags have changed, and whose links have yet to be followed.
@@ -50,8 +59,9 @@ internal sealed class ActionGraph(int capacity)
 
     /// <summary>
     /// Propagates only impossibility. This must run before <see cref="PropagateFlags"/>, because a requirement is never
-    /// withdrawn: a start that proves impossible later would already have restarted its followers, and would do so in
-    /// each plan (scenario an-instance-that-cannot-start-restarts-nothing).
+    /// withdrawn. Otherwise a start could first require the restart of its followers, and only then prove impossible.
+    /// The followers would restart for nothing, and again in each later plan
+    /// (scenario an-instance-that-cannot-start-restarts-nothing).
     /// </summary>
     public void PropagateImpossibility()
     {
@@ -90,11 +100,13 @@ internal sealed class ActionGraph(int capacity)
     private void PropagateAlongLink(ClusterAction first, ClusterAction then, Link link)
     {
         Invariant.That(first != then);
+        // A live migration of the first resource goes unnoticed by its follower, so it requires nothing.
         if ((link & Link.RequiresThen) != 0 && first is { IsPlanned: true, IsMigration: false })
         {
-            // If the first resource restarts, its follower cannot migrate live. If it only starts, the follower has
-            // been running without it.
-            if (then.IsMigration && first is not { Action: AgentAction.Start, Instance.IsActive: false })
+            // If the first resource restarts, its follower must restart too, and so cannot migrate live. If the first
+            // resource is inactive and only starts, the follower has been running without it, and may still migrate.
+            var isFreshStart = first is { Action: AgentAction.Start, Instance.IsActive: false };
+            if (then.IsMigration && !isFreshStart)
             {
                 then.IsMigration = false;
                 _changed.Enqueue(then);
@@ -127,7 +139,10 @@ internal sealed class ActionGraph(int capacity)
             Forbid(action, "too few instances", firstImpossibleInstance);
     }
 
-    /// <summary>Marks a step as required, unless it is fixed. An earlier reason is kept.</summary>
+    /// <summary>
+    /// Marks a step as required, unless it is fixed: a step that the cluster must not execute. An earlier reason is
+    /// kept.
+    /// </summary>
     public void Require(ClusterAction action, string reason, Instance? cause = null)
     {
         if (action.IsRequired || action.IsFixed) return;

@@ -6,6 +6,10 @@ namespace Ocf.Resources.Scheduling;
 /// Forbids the starts and promotions that would break a mandatory colocation. A colocation places a dependent resource
 /// relative to a primary. The dependent cannot start if its primary cannot, or on a node that the colocation rules out.
 /// </summary>
+/// <remarks>
+/// "Primary" means the other side of a colocation here, and not the promoted role. A <c>Quirk</c> is a way in which
+/// Pacemaker plans differently. Quirks are in force only when a Pacemaker configuration (a CIB) is planned.
+/// </remarks>
 internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, StepTable table)
 {
     private readonly ColocationScores _colocations = new(state);
@@ -36,14 +40,16 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
         foreach (var colocation in resource.PrimaryColocations)
         {
             var isMandatory = Math.Abs(colocation.Score) >= Score.Infinity;
+            // This method checks where resources start, so it skips a colocation of the promoted role alone.
             if (!isMandatory || colocation.DependentRole == Role.Promoted) continue;
             // Members of one group, and a guest with its container, are already held back by their orders.
             if (colocation.Primary.Root == resource.Root || colocation.Primary.Kind == ResourceKind.Bundle) continue;
             var hosts = _colocations.GetPrimaryHosts(colocation).ToList();
             foreach (var primitive in resource.Primitives)
             {
-                if (primitive is not { Target: not null, RemoteNode: null } || !IsEnforced(colocation, primitive))
-                    continue;
+                // Skip a primitive that is placed nowhere, and the connection to a remote node.
+                if (primitive is not { Target: not null, RemoteNode: null }) continue;
+                if (!IsEnforced(colocation, primitive)) continue;
                 var isBesidePrimary = hosts.Exists(host => IsColocatedWith(primitive, host, colocation));
                 var mustBeBesidePrimary = colocation.Score > 0;
                 if (isBesidePrimary != mustBeBesidePrimary)
@@ -55,11 +61,17 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
     }
 
     /// <summary>
-    /// Whether the colocation is enforced. A <c>Quirk</c> imitates Pacemaker, which enforces only some.
+    /// Whether the colocation is enforced. Ocf enforces all. Pacemaker enforces only a positive one, and only if the
+    /// dependent follows an unmanaged group member, the primary must be promoted, or both sides are clones.
     /// </summary>
-    private bool IsEnforced(Colocation colocation, Instance dependent) => !state.HasQuirk(Quirk.CyclesBreakColocation)
-        || (colocation.Score > 0 && (FollowsUnmanagedMember(dependent)
-            || colocation is { PrimaryRole: Role.Promoted } or { Dependent.Clone: { }, Primary.Clone: { } }));
+    private bool IsEnforced(Colocation colocation, Instance dependent)
+    {
+        if (!state.HasQuirk(Quirk.CyclesBreakColocation)) return true;
+        if (colocation.Score <= 0) return false;
+        return FollowsUnmanagedMember(dependent)
+            || colocation.PrimaryRole == Role.Promoted
+            || colocation is { Dependent.Clone: not null, Primary.Clone: not null };
+    }
 
     private static bool FollowsUnmanagedMember(Instance instance) =>
         instance.Parent is { Kind: ResourceKind.Group } group
@@ -77,12 +89,23 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
         Invariant.That(primary.IsPrimitive);
         if (primary.Target is not { } node) return false;
         var steps = table.GetSteps(primary);
-        var canStart = steps.Start is not { IsPossible: false } || primary is { IsBlocked: true, Parent: null }
-            || (state.HasQuirk(Quirk.FrozenIsNoCompany) && primary is { IsFrozen: true, Parent: null });
-        var canPromote = primary.NextRole != Role.Promoted || steps.Promote is not { IsPossible: false };
-        return !(canStart && canPromote) && ForbidDependentsOf(primary, node, canStart, canPromote);
+        var isStartForbidden = steps.Start is { IsPossible: false };
+        var canStart = !isStartForbidden || SatisfiesColocationsWithoutStart(primary);
+        var isPromotionForbidden = steps.Promote is { IsPossible: false };
+        var canPromote = primary.NextRole != Role.Promoted || !isPromotionForbidden;
+        if (canStart && canPromote) return false;
+        return ForbidDependentsOf(primary, node, canStart, canPromote);
     }
 
+    /// <summary>
+    /// Whether the primary satisfies its colocations although its start is forbidden. That holds for a primitive
+    /// outside any group or clone that a failure blocks or, in Pacemaker, that a lost ticket has frozen.
+    /// </summary>
+    private bool SatisfiesColocationsWithoutStart(Instance primary) =>
+        primary is { IsBlocked: true, Parent: null }
+        || (state.HasQuirk(Quirk.FrozenIsNoCompany) && primary is { IsFrozen: true, Parent: null });
+
+    /// <summary>Forbids the steps of the dependents that need a role which the primary cannot reach.</summary>
     private bool ForbidDependentsOf(Instance primary, Node node, bool canStart, bool canPromote)
     {
         Invariant.That(!canStart || !canPromote);
@@ -104,8 +127,8 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
     }
 
     /// <summary>
-    /// Returns the colocations that depend on the primary. Those of its group count if it is the first member, because
-    /// the group cannot start without it.
+    /// Returns the colocations that depend on the primary or on its clone. Those of its group count too if the primary
+    /// is the first member and is not running, because the group cannot start without it. Pacemaker ignores those.
     /// </summary>
     private IEnumerable<Colocation> GetDependentColocations(Instance primary)
     {

@@ -7,6 +7,10 @@ namespace Ocf.Resources.Scheduling;
 /// Replaces a planned stop and start with a live migration: <c>migrate_to</c> on the source, then <c>migrate_from</c>
 /// on the target.
 /// </summary>
+/// <remarks>
+/// The graph gets the chain <c>migrate_to</c>, <c>migrate_from</c> (the arrival), and a stop that cleans up the source.
+/// The start stays in the graph as a pseudo-action, which no node executes.
+/// </remarks>
 internal sealed class MigrationSteps(ActionGraph graph)
 {
     // By the index of the instance; null if nothing migrates.
@@ -20,7 +24,9 @@ internal sealed class MigrationSteps(ActionGraph graph)
         var isAllowed = instance.Settings.AllowsMigration ?? instance is { RemoteNode: not null, Container: null };
         if (!isAllowed || instance.IsFailed || instance.IsOnlyInferred || instance.IsStarting) return false;
         if (instance.Target is not { } target) return false;
+        // A migration that is half done can only be completed on the node to which it was heading.
         if (instance.PartialMigration is { } partialMigration) return partialMigration.Target == target;
+        // Otherwise the instance must run on exactly one healthy node, other than its target.
         return instance.RunningOn is [var source] && source != target && source is { IsOnline: true, IsUnclean: false };
     }
 
@@ -72,30 +78,42 @@ internal sealed class MigrationSteps(ActionGraph graph)
         start.IsPseudo = true;
         foreach (var stop in steps.Stops)
         {
-            if (stop.Node == source) ClusterAction.Connect(migrateFrom, stop, Link.Order);
-            // Stop the leftovers of an earlier migration first
-            // (scenario a-resource-migrates-back-to-what-it-has-left-behind).
+            if (stop.Node == source)
+            {
+                // The stop on the source only cleans up, after the resource has arrived.
+                ClusterAction.Connect(migrateFrom, stop, Link.Order);
+            }
             else if (stop.Node is { } node && instance.LeftoverNodes.Contains(node))
+            {
+                // Stop the leftovers of an earlier migration first
+                // (scenario a-resource-migrates-back-to-what-it-has-left-behind).
                 ClusterAction.Connect(stop, firstStep, Link.Order);
-            else stop.IsRequired = false;
+            }
+            else
+            {
+                stop.IsRequired = false;
+            }
         }
 
         steps.IsMigrating = true;
     }
 
     /// <summary>
-    /// Makes a migration wait for everything that its stop and its start wait for, so that the storage runs on the
-    /// target and the dependents on the source have stopped. If that is another migration, it waits only for the
-    /// arrival.
+    /// Makes a migration wait for the steps of other resources that its stop and its start wait for. For example, a
+    /// virtual machine migrates only once its storage runs on the target, and its dependents on the source have
+    /// stopped. If the other resource migrates too, its start is replaced by its arrival, and its other steps are
+    /// ignored.
     /// </summary>
     private void OrderAfterPrerequisites(Move migration)
     {
         Invariant.That(_migrations is not null && migration.Steps.Start is not null);
-        if (migration.First == migration.Arrival) return;
+        var isHalfDone = migration.First == migration.Arrival;
+        if (isHalfDone) return;
         foreach (var replacedStep in migration.Steps.Stops.Append(migration.Steps.Start))
             foreach (var (predecessor, _) in replacedStep.Predecessors)
             {
                 if (predecessor.Instance == replacedStep.Instance) continue;
+                // A step that belongs to no instance is looked up as -1, which finds no migration.
                 var otherMigration = _migrations.GetValueOrDefault(predecessor.Instance?.Index ?? -1);
                 if (otherMigration is not null && predecessor.Action != AgentAction.Start) continue;
                 var prerequisite = otherMigration?.Arrival ?? predecessor;

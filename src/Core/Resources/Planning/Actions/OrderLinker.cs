@@ -7,6 +7,12 @@ namespace Ocf.Resources.Scheduling;
 /// constraints, <c>first</c> is the resource that acts first, <c>then</c> is the one that follows, and a task is the
 /// name of an action.
 /// </summary>
+/// <remarks>
+/// A <see cref="Link"/> always orders two steps. <c>Order</c> does nothing more. With <c>RequiresThen</c>, the first
+/// step makes the second happen, so that a follower restarts. With <c>NeedsFirst</c>, the second step is impossible if
+/// the first is. <c>NeedsFirstToAct</c> is a weaker form of that, which lets a follower that already runs keep running.
+/// A <c>Quirk</c> selects Pacemaker's behaviour, and is in force only when a Pacemaker configuration is planned.
+/// </remarks>
 internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTable steps)
 {
     // The link of a mandatory order: the follower restarts with the first resource, and cannot start without it.
@@ -42,12 +48,15 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     /// </summary>
     private void LinkRemoteNodeSteps(ResourceSteps resourceSteps)
     {
+        // The connection to a guest starts after the guest's container, and stops before it.
         if (resourceSteps.Instance is { Container: { } container, Parent: null } connection)
         {
             LinkSteps(container, "start", connection, "start", MandatoryLink);
             LinkSteps(connection, "stop", container, "stop", Link.NeedsFirst);
         }
 
+        // A resource that is placed on a remote node starts after that node's connection and, on a guest, its
+        // container.
         if (resourceSteps.Instance.Target?.Connection is { } targetConnection)
         {
             LinkSteps(targetConnection, "start", resourceSteps.Instance, "start",
@@ -62,7 +71,8 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     }
 
     /// <summary>
-    /// Orders a stop on a remote node. The stop uses the current connection, or the next one if that is lost.
+    /// Orders a stop on a remote node. The stop needs a connection, so it runs before the current connection closes or,
+    /// if that is lost, after the next one opens. An unclean node is fenced instead, and needs no connection.
     /// </summary>
     private void LinkRemoteStop(ClusterAction stop, Instance instance, Node node, Instance connection)
     {
@@ -124,12 +134,13 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     }
 
     /// <summary>
-    /// Returns the link for a constraint. An asymmetrical order restarts no instance of a clone; in Pacemaker it
-    /// restarts nothing.
+    /// Returns the link for the forward direction of a constraint; the first matching arm wins. A mandatory order that
+    /// is not symmetrical restarts its follower, unless that is a clone. In Pacemaker it restarts nothing.
     /// </summary>
     private Link ChooseLink(OrderConstraint constraint, Instance first, Instance then) => constraint switch
     {
         { Kind: OrderKind.Mandatory, Symmetrical: true } => MandatoryLink,
+        // Pacemaker enforces the clone-min of a cloned primitive even for an optional or one-way order.
         _ when state.HasQuirk(Quirk.CloneMinIsStrict)
             && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } => Link.NeedsFirst,
         { Kind: OrderKind.Mandatory } when state.HasQuirk(Quirk.OneWayOrdersAreWeak) => Link.NeedsFirstToAct,
@@ -139,6 +150,10 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
     };
 
     /// <summary>Links two resources in one direction, by the rule that fits their kinds and tasks.</summary>
+    /// <remarks>
+    /// <paramref name="requiresAll"/> is the constraint's <c>require-all</c>. A clone is interleaved if each of its
+    /// instances depends only on the other clone's instance on the same node.
+    /// </remarks>
     private void LinkResources(
         Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)
     {
@@ -151,20 +166,24 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             first = meansContainers ? first.Children[0] : inner;
         }
 
+        // As the follower, a bundle starts and stops with its containers, and changes roles with the resource inside.
         if (then.Kind == ResourceKind.Bundle) then = then.Children[thenTask is "start" or "stop" ? 0 : ^1];
         var isStartOrPromote = firstTask is "start" or "promote";
+        // An interleaved clone follows the start or promotion of a clone that has no clone-min.
         if (first.Clone is { Min: 0 } && then.Clone is { IsInterleaved: true } && isStartOrPromote && requiresAll)
         {
             LinkInterleavedClones(first, firstTask, then, thenTask, link);
             return;
         }
 
+        // A clone follows the stop or demotion of an interleaved clone.
         if (first.Clone is { IsInterleaved: true } && then.Clone is not null && !isStartOrPromote)
         {
             LinkClonesPerNode(first, firstTask, then, thenTask, link);
             return;
         }
 
+        // One stop or demotion follows another.
         if (!isStartOrPromote && StopOrder.IsStopOrDemote(thenTask) && !state.HasQuirk(Quirk.StuckUsersIgnoreNodes))
         {
             LinkStopsOrDemotions(first, firstTask, then, thenTask, link);
@@ -173,11 +192,13 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
 
         if (first.Clone is null || !isStartOrPromote)
         {
-            // One instance that cannot be stopped does not hold up what is ordered with the whole clone.
+            // If the first resource is a clone, the task is its stop or demotion. Drop NeedsFirst then, so that one
+            // instance that cannot be stopped does not hold up what is ordered with the whole clone.
             LinkSteps(first, firstTask, then, thenTask, first.Clone is null ? link : link & ~Link.NeedsFirst);
             return;
         }
 
+        // What remains is a follower of the start or promotion of a clone as a whole.
         LinkThroughGate(first, firstTask, then, thenTask, link, requiresAll);
     }
 
@@ -193,6 +214,8 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             state.HasQuirk(Quirk.CloneMinIsStrict) ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
         var gate =
             graph.Add("running", first, node: null, isRequired: false, minPredecessors: Math.Max(1, minInstances));
+        // With require-all, a follower that is a clone restarts, through the gate, whenever any instance of the first
+        // clone starts. Any other follower restarts only with the instance on its own node (see the last loop).
         var gateLink = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
         // A group runs once its last member does.
         foreach (var primitive in first.Children.Select(child => child.Primitives[^1]))
@@ -259,6 +282,7 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             provider.Clone is not null && provider.Children.Select(each => each.Primitives[^1]).Any(KeepsRole);
         LinkSteps(user, userTask, provider, providerTask, link, blocksOtherNodes: !hasRemainingInstance);
 
+        // Whether an instance of the provider stays where it is, in the role that the task would end.
         bool KeepsRole(Instance instance) => instance is { Target: { } node, IsFailed: false }
             && (providerTask == "stop"
                 ? instance.RunningOn.Contains(node)
@@ -290,10 +314,11 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         {
             var firstSteps = GetSteps(firstPrimitive).GetStepsForTask(firstTask);
             if (firstSteps.Length == 0) continue;
-            // A group has restarted once its last member has.
+            // A group has restarted once its last member has. So with a NeedsFirstToAct link, the earlier members do
+            // not restart the follower.
             var completesRestart = first.Kind != ResourceKind.Group || firstPrimitive == first.Primitives[^1];
-            var effectiveLink =
-                completesRestart || (link & Link.NeedsFirstToAct) == 0 ? link : link & ~Link.RequiresThen;
+            var effectiveLink = link;
+            if (!completesRestart && (link & Link.NeedsFirstToAct) != 0) effectiveLink &= ~Link.RequiresThen;
             if (firstTask == "start" && firstPrimitive is { IsStarting: true, EnclosingClone: not null })
                 effectiveLink &= ~Link.RequiresThen; // Repeating an unconfirmed start is not a restart.
             foreach (var thenPrimitive in GetOrderedPrimitives(then))

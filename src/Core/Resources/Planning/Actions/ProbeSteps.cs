@@ -7,6 +7,11 @@ namespace Ocf.Resources.Scheduling;
 /// Adds the probes to a plan. Before a resource is started for the first time, every node checks whether it already
 /// runs there.
 /// </summary>
+/// <remarks>
+/// The cluster reaches a remote node through a resource, its <c>Connection</c>. A guest is a remote node inside another
+/// resource, the connection's <c>Container</c>. A resource's <c>Target</c> is the node that the plan has chosen for it,
+/// and is null if it is to be stopped.
+/// </remarks>
 internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTable table)
 {
     public void AddProbes()
@@ -14,15 +19,21 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         if (!state.Options.StartupProbes) return;
         foreach (var node in state.Nodes)
         {
-            // A remote node or guest that is offline can be probed if the plan opens its connection.
-            var isReachable = node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }
-                || node is { Connection: { Target: not null, Container: { IsActive: true, IsFailed: false } } };
-            if (!isReachable || node.IsUnclean || node.Connection is { IsOrphan: true }) continue;
+            if (!IsReachable(node) || node.IsUnclean || node.Connection is { IsOrphan: true }) continue;
+            // A Pacemaker node attribute: the node is not probed if it is explicitly false.
             if (!node.Attributes.GetBoolean("probe_complete", defaultValue: true)) continue;
             if (IsGuestAboutToRestart(node)) continue;
             foreach (var resource in state.Resources) AddProbes(resource, node);
         }
     }
+
+    /// <summary>
+    /// Whether a probe can reach the node. An offline remote node can be reached if the plan opens its connection. An
+    /// offline guest also needs a healthy container.
+    /// </summary>
+    private static bool IsReachable(Node node) => node.IsOnline
+        || node is { Kind: NodeKind.Remote, Connection.Target: not null }
+        || node is { Connection: { Target: not null, Container: { IsActive: true, IsFailed: false } } };
 
     /// <summary>
     /// Whether the node is a guest that is about to move or to be recovered. It comes back with nothing inside, so it
@@ -53,6 +64,8 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
     private void AddAnonymousCloneProbes(Instance clone, Node node)
     {
         Invariant.That(clone.Children.Length > 0);
+        // An instance may be a group. Probe each of its members, as listed by the first instance, unless the node
+        // already knows that member of some instance. Prefer the instance that is placed on the node.
         foreach (var part in clone.Children[0].Primitives)
         {
             Instance? instanceOnNode = null;
@@ -74,14 +87,19 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         Invariant.That(instance.IsPrimitive);
         if (!instance.IsProbedOn(node)) return;
         var probe = graph.Add(AgentAction.Monitor, instance, node, isRequired: true, "probe");
+        // The start follows the probe. If the probe is impossible, an inactive resource cannot start.
         if (table.GetSteps(instance).Start is { } start)
             ClusterAction.Connect(probe, start, instance.IsActive ? Link.Order : Link.NeedsFirstToAct);
-        // A connection needs its container before it can be tried.
+        // The connection to a guest is probed after the guest's container has started. If an inactive container in a
+        // group or bundle cannot start, the probe is impossible too.
         if (instance is { RemoteNode: not null, Container: { } container }
             && table.GetSteps(container).Start is { } containerStart
             && !containerStart.IsMigration)
-            ClusterAction.Connect(
-                containerStart, probe, container.IsActive || instance.Parent is null ? Link.Order : Link.NeedsFirst);
+        {
+            var link = container.IsActive || instance.Parent is null ? Link.Order : Link.NeedsFirst;
+            ClusterAction.Connect(containerStart, probe, link);
+        }
+
         // On a remote node, probe before the connection closes, or after it opens.
         if (node.Connection is { Target: null } closingConnection)
             foreach (var disconnect in table.GetSteps(closingConnection).Stops)
@@ -96,8 +114,10 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
     {
         graph.Forbid(probe, "the node is still joining");
         if (instance.EnclosingClone is not { Clone: { } settings } clone) return;
-        // Any instance may be active on the joining node, so the others wait for the probe. That even stops running
-        // unique instances and, in Pacemaker, cloned groups.
+        // Any instance may be active on the joining node, so the starts of the other instances (the peers) need this
+        // impossible probe, which forbids them. That even stops peers that are running. The peers are exempt if:
+        // - the clone is unique, and the probed instance is known to be active elsewhere;
+        // - the clone is anonymous, and any instance is active. Pacemaker does not exempt a cloned group.
         var stopsClonedGroup = state.HasQuirk(Quirk.JoiningNodeStopsGroups) && instance.Parent != clone;
         var mayPeersRun = settings.IsUnique
             ? instance.IsActive

@@ -7,6 +7,12 @@ namespace Ocf.Resources.Scheduling;
 /// Creates the steps of each primitive by comparing its current role and node with those that placement has chosen. A
 /// resource that stays as it is gets steps too, not yet required, because another resource may require its restart.
 /// </summary>
+/// <remarks>
+/// A step is planned if it is required and possible; <c>graph.Forbid</c> makes it impossible. A fixed step is never
+/// executed, and only shows the resource's state to linked steps. A resource is blocked by a failure until an operator
+/// cleans up, and is frozen if its ticket is lost. A <c>Quirk</c> selects Pacemaker's behaviour, and is in force only
+/// when a Pacemaker configuration is planned.
+/// </remarks>
 internal sealed class StepPlanner(ClusterState state, ActionGraph graph, FencingSteps fencing)
 {
     public ResourceSteps CreateSteps(Instance instance)
@@ -29,8 +35,9 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         steps.Promote = graph.Add(AgentAction.Promote, instance, steps.Node, isRequired: false);
         steps.Promote.IsFixed = true;
         steps.Start.IsFixed = true;
-        if (instance.RunningOn is not [{ IsOnline: true, IsPending: false }, ..])
-            graph.Forbid(steps.Start, "unmanaged");
+        // The start stays possible, and so satisfies the dependents, only if the resource runs on a working node.
+        var isRunningOnline = instance.RunningOn is [{ IsOnline: true, IsPending: false }, ..];
+        if (!isRunningOnline) graph.Forbid(steps.Start, "unmanaged");
         if (instance.IsBlocked) graph.Forbid(steps.Start, "a failure blocks " + instance.Id);
         if (instance.IsFrozen) graph.Forbid(steps.Start, "a ticket was lost");
         var isPromotedOnline = instance is { Role: Role.Promoted, RunningOn: [{ IsOnline: true }, ..] };
@@ -39,7 +46,9 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             graph.Forbid(steps.Promote, "unmanaged");
         if (instance.Target is not null && FindQuorumRefusal(instance, staysOnNode: true) is { } refusal)
             graph.Forbid(steps.Start, refusal);
-        // A group stops from its last member backwards, and never past a member that must keep running.
+        // Add impossible stops, which hold back the stops that are ordered after them. For a blocked or frozen resource
+        // they go into Stops, which all orders use. For any other group member they go into BlockedStops, which holds
+        // back the earlier members: a group stops from its last member backwards, and never past one that must run.
         var isGroupMember = instance.Parent is { Kind: ResourceKind.Group };
         var blocksAllStops = instance.IsBlocked || instance.IsFrozen;
         if (!blocksAllStops && !isGroupMember) return;
@@ -56,22 +65,18 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     private void PlanManaged(Instance instance, ResourceSteps steps)
     {
         var target = instance.Target;
-        // The resource stays if it runs on its target, and nowhere else that counts.
-        var staysOnNode = target is not null && instance.RunningOn.Contains(target);
-        // Fencing stops what runs on a lost node. Pacemaker still counts it as a second copy.
-        var ignoresLostNodes = state.Options.FencingEnabled
-            && !(state.HasQuirk(Quirk.DoubtfulCopyRestarts) && instance is { NeedsFencing: true, RemoteNode: null });
-        foreach (var node in instance.RunningOn)
-            staysOnNode &= node == target || (node.IsUnclean && ignoresLostNodes);
+        var staysOnNode = StaysOnTarget(instance);
         var change = staysOnNode ? instance.ParameterChange : Change.None;
         var needsRestart = NeedsRestart(instance, change);
         steps.NeedsReload = change == Change.Reload;
         var mustStop = instance.IsActive && (!staysOnNode || needsRestart);
         var reason = GetStopReason(change, needsRestart, target);
+        // Leftover nodes are those from which the resource has migrated, and where a stop must still clean up.
         foreach (var node in instance.RunningOn)
             AddStop(instance, node, mustStop || instance.LeftoverNodes.Contains(node), reason, steps);
         foreach (var node in instance.LeftoverNodes) AddStop(instance, node, isRequired: true, reason, steps);
-        AddStart(instance, mustStop || !instance.IsActive || instance.IsStarting, staysOnNode, steps);
+        var mustStart = mustStop || !instance.IsActive || instance.IsStarting;
+        AddStart(instance, mustStart, staysOnNode, steps);
         if (steps.Start is { } arrival && MigrationSteps.CanMigrate(instance)
             && !(state.HasQuirk(Quirk.LeftoverPreventsMigration) && instance.LeftoverNodes is [_, ..]))
             arrival.IsMigration = true;
@@ -89,8 +94,22 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         {
             if (instance.LeftoverNodes.Contains(stop.Node ?? throw new InvalidOperationException())) continue;
             ClusterAction.Connect(stop, start, ChooseStopToStartLink(stop, instance, staysOnNode));
+            // If the resource runs on its target but its start proves impossible, it must be stopped there.
             if (staysOnNode && stop.Node == target) start.Fallback = stop;
         }
+    }
+
+    /// <summary>Whether the resource already runs on its target, and on no other node that counts.</summary>
+    private bool StaysOnTarget(Instance instance)
+    {
+        var target = instance.Target;
+        var staysOnNode = target is not null && instance.RunningOn.Contains(target);
+        // A copy on a lost node does not count, because fencing stops it. Pacemaker still counts it as a second copy.
+        var ignoresLostNodes = state.Options.FencingEnabled
+            && !(state.HasQuirk(Quirk.DoubtfulCopyRestarts) && instance is { NeedsFencing: true, RemoteNode: null });
+        foreach (var node in instance.RunningOn)
+            staysOnNode &= node == target || (node.IsUnclean && ignoresLostNodes);
+        return staysOnNode;
     }
 
     private bool NeedsRestart(Instance instance, Change change)
@@ -98,6 +117,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         if (instance.IsFailed && !instance.RecoversByDemotion) return true;
         if (instance.MustRestart || change == Change.Restart) return true;
         if (instance.IsOnlyInferred && state.HasQuirk(Quirk.DoubtfulCopyRestarts)) return true;
+        // A resource that is found promoted, but is not in a promotable clone, is restarted.
         return instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true };
     }
 
@@ -111,10 +131,13 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     /// <summary>Returns how an instance's start depends on one of its own stops.</summary>
     private static Link ChooseStopToStartLink(ClusterAction stop, Instance instance, bool staysOnNode)
     {
+        // A resource that moves cannot start unless it can be stopped where it runs.
         if (!staysOnNode) return Link.NeedsFirst;
+        // A copy on another node that cannot be stopped prevents a new start, but the running copy may go on.
         if (stop.Node != instance.Target) return Link.NeedsFirstToAct;
         // Repeating a start that was begun but not confirmed is not a restart, so it requires no stop.
         if (instance.IsStarting) return Link.NeedsFirst | Link.RequiresThen;
+        // A restart in place: the stop and the start each require the other.
         return Link.NeedsFirstToAct | Link.RequiresFirst | Link.RequiresThen;
     }
 
@@ -192,6 +215,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             if (!shouldBePromoted || instance.IsFailed)
                 graph.Require(demote, shouldBePromoted ? "failed" : "no longer promoted");
             if (!shouldBePromoted) continue;
+            // An instance that is promoted again in place is demoted first, and the two steps require each other. In
+            // Pacemaker the promotion does not require the demotion.
             var repromotionLink =
                 state.HasQuirk(Quirk.PromotesAgain) ? Link.RequiresThen : Link.RequiresThen | Link.RequiresFirst;
             ClusterAction.Connect(

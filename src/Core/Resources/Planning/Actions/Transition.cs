@@ -35,22 +35,31 @@ internal sealed class Transition
     public OrderLinker Orders => field ??= new OrderLinker(_state, Graph, Steps);
 
     /// <summary>Links the steps of different resources, and determines which steps the plan contains.</summary>
-    /// <param name="restarts">Null for a CIB, which is planned by Pacemaker's rules.</param>
+    /// <param name="restarts">
+    /// Adds the stops of dependent resources that Pacemaker's rules miss. Null for a Pacemaker configuration (a CIB),
+    /// which is planned by those rules alone.
+    /// </param>
     public void ResolveSteps(DependentRestarts? restarts = null)
     {
         Orders.LinkAll();
         Graph.PropagateImpossibility();
-        // Count, unlike Any, calls the method for every resource, which is needed for its effects.
+        // Pacemaker has no such limit, because there a clone does all its demotions before any promotion.
         if (!_state.HasQuirk(Quirk.ChangesInPhases))
         {
+            // Count, unlike Any, calls the method for every resource, which is needed for its effects.
             var limitedClones = _state.Resources.Count(ForbidExcessPromotions);
             if (limitedClones > 0) Graph.PropagateImpossibility();
         }
         var colocations = new ColocationEnforcer(_state, Graph, Steps);
         colocations.Apply();
         // Repeat until neither the colocations nor the restarts change another step.
-        do Graph.PropagateFlags();
-        while (colocations.ForbidDependentsOfImpossibleSteps() || restarts?.RequireDependentStops() == true);
+        bool hasChanged;
+        do
+        {
+            Graph.PropagateFlags();
+            hasChanged = colocations.ForbidDependentsOfImpossibleSteps() || restarts?.RequireDependentStops() == true;
+        }
+        while (hasChanged);
         new MigrationSteps(Graph).Add(Steps.All);
     }
 
@@ -59,6 +68,7 @@ internal sealed class Transition
     /// cluster would wait for such a promotion for ever
     /// (scenario no-promotion-is-awaited-while-the-primary-cannot-be-demoted).
     /// </summary>
+    /// <returns>True if the resource is a clone whose limit is filled in that way.</returns>
     private bool ForbidExcessPromotions(Instance resource)
     {
         if (resource.Clone is not { IsPromotable: true } clone) return false;

@@ -46,7 +46,9 @@ internal sealed class ClusterState
 
     public bool HasQuorum => Input.HasQuorum;
 
-    /// <summary>Tests whether a quirk is in force.</summary>
+    /// <summary>
+    /// Tests whether a quirk is in force: a way in which Pacemaker plans differently. An Ocf cluster has none.
+    /// </summary>
     public required Predicate<Quirk> HasQuirk { get; init; }
 
     /// <summary>
@@ -68,7 +70,10 @@ internal sealed class ClusterState
         definition.Class == "stonith" || (definition.Children.Count > 0 && definition.Children.Any(IsFenceDevice));
 
     /// <summary>Whether this partition may fence the node. Without quorum it may fence only its own members.</summary>
-    /// <remarks>A guest needs no device: it ends with its container.</remarks>
+    /// <remarks>
+    /// A guest (a remote node inside a container resource) needs no device, because it ends with its container. So each
+    /// host of the container must be online to stop it, or must itself be a node that can be fenced.
+    /// </remarks>
     public bool CanFence(Node node)
     {
         if (node.Connection?.Container is { } container)
@@ -113,6 +118,7 @@ internal sealed class ClusterState
             NodeKind.Remote => "remote",
             _ => node.Definition.IsAttached ? "remote" : "cluster",
         };
+        // The names that begin with '#' are Pacemaker's built-in attributes, which rules can test.
         var attributes = Values.Create(
             new("#id", node.Id), new("#is_dc", node.Id == Input.Coordinator ? "true" : "false"),
             new("#kind", kind), new("#uname", node.Name));

@@ -5,6 +5,12 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>
 /// A resource as the scheduler works on it: a primitive, a group, a clone, or one numbered instance inside a clone.
 /// </summary>
+/// <remarks>
+/// The scheduler plans both Ocf clusters and Pacemaker configurations (CIBs). A record is what a node has stored about
+/// a resource. The instances of an anonymous clone are interchangeable, and those of a unique clone are not. A remote
+/// node is reached through a connection resource. A guest is a remote node inside a container resource. A bundle runs
+/// one resource in several containers, called its replicas.
+/// </remarks>
 internal sealed class Instance(
     ResourceDefinition definition, string id, Instance? parent, ResourceSettings settings, int nodeCount)
 {
@@ -53,6 +59,7 @@ internal sealed class Instance(
 
     public int Priority { get; } = settings.Priority ?? 0;
 
+    /// <summary>Whether a node has the resource although the configuration does not, or has fewer instances.</summary>
     public bool IsOrphan { get; init; }
 
     public bool IsManaged { get; set; } = true;
@@ -83,6 +90,7 @@ internal sealed class Instance(
     /// <summary>Whether only the promoted role is to be recovered, by a demotion (<c>on-fail=demote</c>).</summary>
     public bool RecoversByDemotion { get; set; }
 
+    /// <summary>The current role; the highest one if the resource is active on several nodes.</summary>
     public Role Role { get; set; } = Role.Stopped;
 
     /// <summary>The role that this plan wants.</summary>
@@ -165,6 +173,7 @@ internal sealed class Instance(
     /// <summary>The virtual machine or container in which this resource's node lives.</summary>
     public Instance? Container { get; set; }
 
+    /// <summary>Whether this resource is the <see cref="Container"/> of another one.</summary>
     public bool IsContainer { get; set; }
 
     /// <summary>The node that lives inside this resource.</summary>
@@ -205,8 +214,15 @@ internal sealed class Instance(
     /// The primitive that represents this resource in placement: the first one, except that a bundle's replica (an
     /// address, a container and a connection) is represented by its container.
     /// </summary>
-    public Instance LeadPrimitive =>
-        Primitives[Definition.IsImplied && Children is [_, { RemoteNode: null }, ..] ? 1 : 0];
+    public Instance LeadPrimitive
+    {
+        get
+        {
+            // The container is the second child if an address precedes it. Otherwise the second is the connection.
+            var isReplicaWithAddress = Definition.IsImplied && Children is [_, { RemoteNode: null }, ..];
+            return Primitives[isReplicaWithAddress ? 1 : 0];
+        }
+    }
 
     /// <summary>An array with only this resource. A primitive reuses its cached array.</summary>
     public Instance[] AsArray => IsPrimitive ? Primitives : [this];
@@ -221,13 +237,16 @@ internal sealed class Instance(
     public bool IsProbedOn(Node node)
     {
         if (IsOrphan || DiscoveryModes[node.Index] == DiscoveryMode.Hidden) return false;
+        // A bundle's resource is probed only in its own container, and no other resource is probed there.
         var isWrongNode = BundleNode is { } home ? home != node : node.IsBundleContainer;
         if (isWrongNode) return false;
         // Of the resources inside a container, only the connection to the guest is probed.
         if (Container is not null && RemoteNode is null) return false;
         if (HasExclusiveDiscovery && DiscoveryModes[node.Index] != DiscoveryMode.Exclusive) return false;
+        // A guest is not probed for the generated parts of a bundle, or for a resource that contains a guest itself.
         if (node.Kind == NodeKind.Guest && (Definition.IsImplied || Guest is not null)) return false;
         if (!node.IsRemote) return true;
+        // A remote node is not probed for fence devices or connections, and an attribute can turn off all its probes.
         return !IsFenceDevice && RemoteNode is null
             && node.Attributes.GetBoolean("resource-discovery-enabled", defaultValue: true);
     }
@@ -239,8 +258,8 @@ internal sealed class Instance(
     public Reason GetBanReason(Node node) => _banReasons?[node.Index] ?? default;
 
     /// <summary>
-    /// Adds a score, and records its reason if it is negative. The reason of a finite score is dropped in favour of an
-    /// infinite one, because removing the finite score would change nothing.
+    /// Adds a score, and records its reason if it is negative. The reason of a ban (minus infinity) replaces those of
+    /// finite scores, because removing a finite score would not let the resource run on a banned node.
     /// </summary>
     public void AddScore(Node node, int score, Reason reason)
     {
@@ -287,6 +306,7 @@ internal sealed class Instance(
     {
         RunningOn = [.. RunningOn, node];
         if (role == Role.Promoted) PromotedOn = [.. PromotedOn, node];
+        // Roles are ordered Stopped, Started, Unpromoted, Promoted. Keep the highest.
         if (role > Role) Role = role;
     }
 
@@ -357,6 +377,7 @@ internal sealed record Colocation(
 /// <summary>How a location constraint affects the probing of a resource on a node (resource discovery).</summary>
 internal enum DiscoveryMode : byte
 {
+    /// <summary>No location constraint has set a mode for the node.</summary>
     None,
 
     /// <summary>The resource is probed there, as on every node.</summary>

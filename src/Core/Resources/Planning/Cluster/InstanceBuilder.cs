@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>Makes instances from definitions: every clone gets its numbered ones, and defaults are filled in.</summary>
+/// <summary>
+/// Creates the scheduler's <see cref="Instance"/> objects from the resource definitions. Every clone gets its numbered
+/// instances, and defaults are filled in.
+/// </summary>
 internal sealed class InstanceBuilder(ClusterState state)
 {
     private int NodeCount => state.Nodes.Count;
@@ -45,9 +48,14 @@ internal sealed class InstanceBuilder(ClusterState state)
     }
 
     /// <summary>
-    /// Assigns a node's record to an instance of an anonymous clone. The instances are interchangeable, so it picks the
-    /// one of which another part runs on that node, or else the first that runs nowhere. If no instance is left, an
-    /// active copy gets a new orphan instance, and an inactive one gets null.
+    /// Assigns a node's record of a primitive to an instance of an anonymous clone, and returns that instance's
+    /// primitive. The instances are interchangeable, so the choices are, in this order:
+    /// <list type="number">
+    /// <item>The instance that belongs on the node, because its bundle container is that node or another of its members
+    /// runs there, unless it already has this primitive running there.</item>
+    /// <item>The first instance that runs nowhere. A second active copy on the same node does not get one.</item>
+    /// <item>A new orphan instance if the copy is active, and null if it is not.</item>
+    /// </list>
     /// </summary>
     public Instance? MatchAnonymousInstance(Instance clone, string definitionId, Node node, bool isActive)
     {
@@ -71,13 +79,16 @@ internal sealed class InstanceBuilder(ClusterState state)
     private Instance Build(ResourceDefinition definition, Instance? parent, int number, bool isOrphan = false)
     {
         Invariant.That(parent is not null || number < 0);
+        // An Ocf definition has its Settings. One from a Pacemaker configuration has meta attributes instead.
         var meta = definition.Settings is null ? EvaluateMetaAttributes(definition, parent) : default;
         var settings = definition.Settings?.InheritFrom(parent?.Settings)
             ?? MetaAttributes.ReadResourceSettings(meta, definition.Kind == ResourceKind.Clone, NodeCount);
         // An instance gets the suffix ":N", unless it is outside of clones or has its own definition, as the replicas
-        // of a bundle do.
-        var hasOwnId = number < 0 || (parent?.Root.Kind == ResourceKind.Bundle && definition.IsImplied)
-            || (parent?.Clone ?? parent?.EnclosingClone?.Clone) is { HasNamedInstances: true };
+        // of a bundle and the named instances of a clone do.
+        var isOutsideClones = number < 0;
+        var isPartOfReplica = parent?.Root.Kind == ResourceKind.Bundle && definition.IsImplied;
+        var enclosingCloneSettings = parent?.Clone ?? parent?.EnclosingClone?.Clone;
+        var hasOwnId = isOutsideClones || isPartOfReplica || enclosingCloneSettings is { HasNamedInstances: true };
         var id = hasOwnId ? definition.Id : definition.Id + ":" + number.ToString(CultureInfo.InvariantCulture);
         var instance = new Instance(definition, id, parent, settings, NodeCount)
         {
@@ -95,8 +106,9 @@ internal sealed class InstanceBuilder(ClusterState state)
             var instances = new Instance[Math.Max(1, clone.Max)];
             for (var instanceNumber = 0; instanceNumber < instances.Length; instanceNumber++)
             {
+                // A clone has either one child definition for all its instances, or one for each.
                 var inner = definition.Children[Math.Min(instanceNumber, definition.Children.Count - 1)];
-                instances[instanceNumber] = Build(inner, instance, instanceNumber, clone.Max == 0);
+                instances[instanceNumber] = Build(inner, instance, instanceNumber, isOrphan: clone.Max == 0);
             }
 
             instance.AddChildren(instances);
@@ -117,6 +129,9 @@ internal sealed class InstanceBuilder(ClusterState state)
     private static IEnumerable<ResourceDefinition> FlattenDefinitions(ResourceDefinition definition) =>
         definition.Children.SelectMany(FlattenDefinitions).Prepend(definition);
 
+    /// <summary>
+    /// Returns the meta attributes. The definition's own values win over the parent's, and those over the defaults.
+    /// </summary>
     private Values EvaluateMetaAttributes(ResourceDefinition definition, Instance? parent)
     {
         Invariant.That(parent?.Definition != definition);

@@ -2,7 +2,10 @@ using Ocf.Configuration;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>Reads the attributes of a CIB into the planner's options, with Pacemaker's defaults.</summary>
+/// <summary>
+/// Reads the attributes of a CIB (Pacemaker's XML configuration) into the planner's options, with Pacemaker's defaults.
+/// <see cref="Written"/> parses Pacemaker's notation for Booleans and scores.
+/// </summary>
 internal static class MetaAttributes
 {
     /// <summary>
@@ -23,8 +26,7 @@ internal static class MetaAttributes
             "unpromoted" or "slave" => Role.Unpromoted,
             _ => Role.Started,
         },
-        IsManaged = (ReadOptionalFlag(meta, "is-managed") != false || meta["is-managed"] is "default" or "#default")
-            && !meta.GetBoolean("maintenance"),
+        IsManaged = ReadIsManaged(meta) && !meta.GetBoolean("maintenance"),
         AllowsMigration = ReadOptionalFlag(meta, "allow-migrate"),
         Priority = meta.GetScore("priority"),
         IsCritical = ReadOptionalFlag(meta, "critical"),
@@ -46,7 +48,7 @@ internal static class MetaAttributes
         Maintenance = values.GetBoolean("maintenance-mode"),
         StopAll = values.GetBoolean("stop-all-resources"),
         ShutdownLock = values.GetBoolean("shutdown-lock"),
-        ShutdownLockLimit = values.GetMilliseconds("shutdown-lock-limit") / 1000,
+        ShutdownLockLimit = values.GetMilliseconds("shutdown-lock-limit") / 1000, // In seconds.
         StopOrphans = values.GetBoolean("stop-orphan-resources", defaultValue: true),
         StopOrphanActions = values.GetBoolean("stop-orphan-actions", defaultValue: true),
         PlacementStrategy = values["placement-strategy"] switch
@@ -56,10 +58,7 @@ internal static class MetaAttributes
             "minimal" => PlacementStrategy.Minimal,
             _ => PlacementStrategy.Default,
         },
-        HealthStrategy = values["node-health-strategy"] is { } word
-            ? NodeHealthStrategies.All.Where(each => each.Word == word).Select(each => each.Strategy)
-                .FirstOrDefault(NodeHealthStrategy.Custom)
-            : NodeHealthStrategy.None,
+        HealthStrategy = ParseHealthStrategy(values["node-health-strategy"]),
         HealthScores = HealthScores.Read((name, otherwise) => values.GetScore(name, otherwise)),
         ClusterName = values["cluster-name"],
         QuorumPolicy = values["no-quorum-policy"] switch
@@ -83,6 +82,21 @@ internal static class MetaAttributes
     public static KeyValuePair<string, int>[] ReadUtilization(Values amounts) =>
         [.. amounts.All.Select(each => KeyValuePair.Create(each.Key, Written.Score(each.Value)))];
 
+    /// <summary>Reads <c>is-managed</c>, which is true if it is absent or asks for the default.</summary>
+    private static bool ReadIsManaged(Values meta) =>
+        (ReadOptionalFlag(meta, "is-managed") ?? true) || meta["is-managed"] is "default" or "#default";
+
+    /// <summary>Parses <c>node-health-strategy</c>. An unknown word counts as the custom strategy.</summary>
+    private static NodeHealthStrategy ParseHealthStrategy(string? word)
+    {
+        if (word is null) return NodeHealthStrategy.None;
+        return NodeHealthStrategies.All
+            .Where(each => each.Word == word)
+            .Select(each => each.Strategy)
+            .FirstOrDefault(NodeHealthStrategy.Custom);
+    }
+
+    /// <summary>Reads the settings of a clone. The <c>master-…</c> names are the older spellings.</summary>
     private static CloneSettings ReadCloneSettings(Values meta, int nodeCount) => new(
         Math.Max(0, meta.GetInt32("clone-max", Math.Max(1, nodeCount))), meta.GetBoolean("promotable"),
         meta.GetInt32("promoted-max", meta.GetInt32("master-max", defaultValue: 1)))

@@ -5,6 +5,7 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>The state of one node in the scheduler's working model, while it computes one plan.</summary>
 internal sealed class Node(int index, NodeDefinition definition)
 {
+    // Whether the node was marked for fencing only for lack of a connection, so that the mark may be cleared again.
     private bool _isFencedUnlessReached;
 
     public int Index { get; } = index;
@@ -17,6 +18,7 @@ internal sealed class Node(int index, NodeDefinition definition)
 
     public NodeKind Kind { get; set; } = definition.Kind;
 
+    /// <summary>Whether this is a remote node or a guest, which is a remote node inside a container resource.</summary>
     public bool IsRemote => Kind != NodeKind.Member;
 
     /// <summary>The resource that connects the cluster with a remote node.</summary>
@@ -41,7 +43,9 @@ internal sealed class Node(int index, NodeDefinition definition)
 
     public bool IsUnderMaintenance { get; set; }
 
-    /// <summary>The node may be lost soon, so it is the last choice at equal scores. A CIB cannot say that.</summary>
+    /// <summary>
+    /// The node may be lost soon, so it is the last choice at equal scores. Never set for a Pacemaker configuration.
+    /// </summary>
     public bool IsDegraded { get; set; }
 
     /// <summary>Whether this Ocf node is leaving. It then stops even resources that a lost ticket has frozen.</summary>
@@ -55,6 +59,7 @@ internal sealed class Node(int index, NodeDefinition definition)
     /// <summary>The attributes that count failures; most nodes have none.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> FailureAttributes { get; set; } = [];
 
+    /// <summary>What the cluster has recorded of the node, such as its join state; null if there is nothing.</summary>
     public NodeRecord? Record { get; set; }
 
     /// <summary>How many resources this plan has placed here.</summary>
@@ -67,10 +72,21 @@ internal sealed class Node(int index, NodeDefinition definition)
     /// <summary>Whether a resource may be started here.</summary>
     public bool IsAvailable => !IsStandby && !IsShuttingDown && !IsPending && !IsUnderMaintenance && WillBeUp;
 
-    // An unclean guest counts as up, because it is recovered by a restart of its container.
-    private bool WillBeUp => IsRemote ? IsReachable && (Kind == NodeKind.Guest || !IsUnclean) : IsOnline && !IsUnclean;
+    /// <summary>Whether the node will be running once the plan has been carried out.</summary>
+    private bool WillBeUp
+    {
+        get
+        {
+            if (!IsRemote) return IsOnline && !IsUnclean;
+            // An unclean guest counts as up, because it is recovered by a restart of its container.
+            return IsReachable && (Kind == NodeKind.Guest || !IsUnclean);
+        }
+    }
 
-    /// <summary>Whether the cluster will have a connection to this remote node.</summary>
+    /// <summary>
+    /// Whether the cluster will have a connection to this remote node: the plan places the connection resource on some
+    /// node, and also its container if it has one.
+    /// </summary>
     private bool IsReachable => Connection is { Target: not null, Container: null or { Target: not null } };
 
     public void MarkForFencing(string reason)
@@ -84,7 +100,8 @@ internal sealed class Node(int index, NodeDefinition definition)
     /// </summary>
     public void MarkForFencingUnlessReachable(string reason)
     {
-        _isFencedUnlessReached |= !IsUnclean;
+        // A node that is already marked for another reason must stay marked.
+        if (!IsUnclean) _isFencedUnlessReached = true;
         MarkForFencing(reason);
         Invariant.That(Kind == NodeKind.Remote);
     }

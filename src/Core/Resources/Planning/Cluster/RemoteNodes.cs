@@ -5,6 +5,11 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>
 /// Derives the state of each remote node and guest from the resource that connects the cluster with it.
 /// </summary>
+/// <remarks>
+/// That resource is the node's connection, and its id is the node's name. A guest is a remote node that lives inside
+/// another resource, such as a virtual machine, called its container. A bundle runs one resource in several containers,
+/// its replicas, each of which is a guest.
+/// </remarks>
 internal static class RemoteNodes
 {
     /// <summary>Finds the connection of each remote node, and the resource inside which a guest lives.</summary>
@@ -33,6 +38,7 @@ internal static class RemoteNodes
         }
 
         // Each instance of the resource inside a bundle is bound to the guest node of the replica with its number.
+        // Such a bundle has two children: the clone of its replicas, and the resource inside.
         foreach (var bundle in state.Resources)
             if (bundle is { Kind: ResourceKind.Bundle, Children: [_, var inner] })
                 foreach (var instance in inner.Primitives)
@@ -65,13 +71,15 @@ internal static class RemoteNodes
     /// </summary>
     public static void FenceAfterConnectionFailure(ClusterState state, Instance connection)
     {
+        // Skip a node whose record says that it has been fenced already.
         if (state.Options.FencingEnabled && connection.RemoteNode is { Record: not { Fenced: true } } node)
             node.MarkForFencing("remote connection is unrecoverable");
     }
 
     /// <summary>
-    /// Whether a resource that was last recorded on a disconnected node may still run there. If so, the node may be
-    /// marked for fencing.
+    /// Whether a resource that was last recorded on a disconnected node may still run there. As a side effect, if
+    /// fencing is enabled and the node is not under maintenance, this marks the node for fencing: a guest if its
+    /// container is active, and any other remote node unless the plan connects to it again.
     /// </summary>
     public static bool MayStillRunOn(ClusterState state, Node node, Instance instance)
     {
@@ -108,10 +116,9 @@ internal static class RemoteNodes
         // Without a managed connection the node's resources cannot be managed, so the node is under maintenance.
         var isUnmanaged = !connection.IsManaged
             || Array.Exists(connection.RunningOn, hostNode => hostNode.IsUnderMaintenance)
-            || connection.Container?.Meta.GetBoolean("is-managed", defaultValue: true) == false;
+            || HasUnmanagedContainer(connection);
         if (isUnmanaged) node.IsUnderMaintenance = true;
-        var host = connection.Container ?? connection;
-        node.IsOnline = connection.IsActive && host.IsActive && !connection.IsFailed && !host.IsFailed;
+        node.IsOnline = IsHealthy(connection) && (connection.Container is null || IsHealthy(connection.Container));
         if (connection.Container is { } container)
         {
             // A guest is lost when its container is, or the member that hosts the container or the connection.
@@ -119,8 +126,14 @@ internal static class RemoteNodes
             var isLost = container.IsFailed || container.RunningOn.Concat(connection.RunningOn)
                 .Any(hostNode => hostNode is { IsUnclean: true, IsOnline: false, IsRemote: false });
             if (isLost) node.IsOnline = false;
+            // Fence a guest that is offline although its container is active, unless it merely is not connected yet.
             var isDownButMayRun = container.IsActive && !node.IsOnline;
             if (isDownButMayRun && (isLost || connection.IsActive)) node.MarkForFencing("guest is unclean");
         }
     }
+
+    private static bool HasUnmanagedContainer(Instance connection) =>
+        connection.Container is { } container && !container.Meta.GetBoolean("is-managed", defaultValue: true);
+
+    private static bool IsHealthy(Instance resource) => resource.IsActive && !resource.IsFailed;
 }

@@ -7,7 +7,11 @@ namespace Ocf.Resources;
 /// One requirement of a mandatory order: the user (the dependent role) starts or is promoted only while one of the
 /// providers is active.
 /// </summary>
-/// <param name="IsSymmetrical">The user also stops or is demoted before the providers are.</param>
+/// <remarks>
+/// A <see cref="ResourceRole"/> is a resource either in any role or in the promoted role. For the order "promote db,
+/// then start app", the user is app and the provider is the promoted db.
+/// </remarks>
+/// <param name="IsSymmetrical">The user must also be stopped or demoted before the providers are.</param>
 internal sealed record OrderRequirement(ResourceRole User, ResourceRole[] Providers, bool IsSymmetrical)
 {
     /// <summary>The user needs the instance on its own node, because of <c>interleave</c> or a colocation.</summary>
@@ -35,7 +39,12 @@ internal sealed record OrderRequirement(ResourceRole User, ResourceRole[] Provid
 internal sealed class MandatoryOrders
 {
     private readonly ClusterConfiguration _cluster;
+
+    // The mandatory colocations that put a dependent group on the very node of another group, by the two group indexes.
+    // Those that use a node attribute or the unpromoted role are left out.
     private readonly ILookup<(int Group, int PrimaryGroup), ColocationConstraint> _colocations;
+
+    // The requirements by the index of the user's role, and the symmetrical ones by that of each provider's role.
     private readonly ILookup<int, OrderRequirement> _byUser;
     private readonly ILookup<int, OrderRequirement> _byProvider;
 
@@ -83,10 +92,13 @@ internal sealed class MandatoryOrders
         if (isFirstStopOrDemote != StopOrder.IsStopOrDemote(order.ThenAction)) return [];
         if (!isFirstStopOrDemote)
         {
+            // "Start first, then start then": the first member of Then needs the last member of First.
             var providers = order.Firsts.Select(id => ResolveRole(id, member: ^1, order.FirstAction));
             return [CreateRequirement(order, ResolveRole(order.Then, member: 0, order.ThenAction), [.. providers])];
         }
 
+        // "Stop first, then stop then" implies an order of starts only if it is symmetrical and has no resource sets.
+        // The roles are then swapped: First, which stops earlier, is the user.
         if (order is not { Symmetrical: true, Sets: [] }) return [];
         var user = ResolveRole(order.First, member: 0, order.FirstAction);
         return [CreateRequirement(order, user, [ResolveRole(order.Then, member: ^1, order.ThenAction)])];
@@ -103,6 +115,8 @@ internal sealed class MandatoryOrders
         var clone = providerGroup.CloneOptions;
         var isInterleaved =
             clone is { Min: 0 } && userGroup.CloneOptions is { IsInterleaved: true } && order.RequireAll;
+        // A colocation counts only if it covers these roles. One that binds only the user's promoted role does not
+        // cover an unpromoted user, and a promoted provider needs a colocation with its promoted role.
         var isColocated = _colocations[(userGroup.Index, providerGroup.Index)].Any(each =>
             (user.IsPromoted || each.DependentRole != Role.Promoted)
             && (!provider.IsPromoted || each.PrimaryRole == Role.Promoted));

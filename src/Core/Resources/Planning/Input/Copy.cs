@@ -48,7 +48,8 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     public bool IsPromoted => State is CopyState.Promoted or CopyState.BrokenPrimary or CopyState.BrokenRole;
 
     /// <summary>Whether the copy has failed, other than by a failed stop.</summary>
-    public bool IsBroken => State is >= CopyState.Broken and <= CopyState.Blocked;
+    public bool IsBroken =>
+        State is CopyState.Broken or CopyState.BrokenPrimary or CopyState.BrokenRole or CopyState.Blocked;
 
     /// <summary>Returns this copy marked for a restart, because a resource that it needs has been deleted.</summary>
     /// <param name="isPromotedRoleOnly">Only the promoted role needed the deleted resource.</param>
@@ -67,6 +68,7 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     public static Copy FromMemberStatus(in Situation situation, Resource resource, NodeId node, bool willBeFenced)
     {
         var status = situation.Table[node, resource.Index];
+        // Demands is the recovery that the instance's failures or a requested restart need; Ignore if there is none.
         Copy copy = (status.State, status.Demands) switch
         {
             (ResourceState.Unknown, _) => new(CopyState.Unknown),
@@ -78,6 +80,7 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
             (ResourceState.Promoted, OnFail.Demote) => new(CopyState.BrokenRole),
             (ResourceState.Started or ResourceState.Promoting or ResourceState.Departing, _) => new(CopyState.Started),
             (ResourceState.Promoted or ResourceState.Demoting, _) => new(CopyState.Promoted),
+            // In a live migration, the source is Departing and then Departed, while the target is Expected.
             (ResourceState.Expected, _) =>
                 new(IsMigrationPending(situation, resource) ? CopyState.Stopped : CopyState.Unknown),
             (ResourceState.Departed, _) when FindMigrationTargets(situation, resource) is { IsEmpty: false } target =>
@@ -96,9 +99,11 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
 
     private static ReasonKind GetStopReason(in ResourceStatus status, CopyState state)
     {
-        if (status.State == ResourceState.Failed || status.Demands > OnFail.Restart || state == CopyState.BrokenRole)
+        var demandsMoreThanRestart = status.Demands is not (OnFail.Ignore or OnFail.Restart);
+        if (status.State == ResourceState.Failed || demandsMoreThanRestart || state == CopyState.BrokenRole)
             return ReasonKind.Failed;
         if (status.Demands != OnFail.Restart) return ReasonKind.None;
+        // An outdated instance runs with another agent or other parameters than are configured now.
         return status.IsOutdated ? ReasonKind.Redefined : ReasonKind.Restart;
     }
 
@@ -114,30 +119,36 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     }
 
     /// <summary>
-    /// Returns the promotion score that counts for the instance. The score of an instance that has ended does not carry
-    /// over to the next one. A score of minus infinity does, or the primary would be demoted for an instance that then
-    /// cannot take over.
+    /// Returns the promotion score that counts for the instance; null if it has none. A score that cannot be trusted is
+    /// replaced by a role-keeping one: plus infinity for a primary, and minus infinity for any other instance.
     /// </summary>
     private static int? GetPromotionScore(in Situation situation, Resource resource, NodeId node, ResourceState state)
     {
         if (!resource.IsPromotable) return null;
-        // A healthy primary is not displaced by a replica that has promoted itself, nor by a score that is out of date.
+        // While the promoted role is fully occupied, distrust the score of an instance that has failed, or whose newer
+        // score the log has not committed in time. A healthy primary is then displaced neither by a replica that has
+        // promoted itself, nor by a score that is out of date.
         var status = situation.Table[node, resource.Index];
         var isFailing = status.FailCount > 0 && state is ResourceState.Failed or ResourceState.Stopping;
-        var isSuspect = status.HasOverdueScore || status.IsFailedPrimary || isFailing;
-        var isDoubtful = isSuspect
+        var isScoreSuspect = status.HasOverdueScore || status.IsFailedPrimary || isFailing;
+        var mayDisplacePrimary = isScoreSuspect
             && situation.Table.In(resource.Index, ResourceState.Promoted).Count >= resource.MaxPromoted;
-        var mustKeepRole = situation.IsStale || situation.CatchingUp.Contains(node) || isDoubtful;
+        // Also distrust it if the replicated state, which holds the scores, may be outdated here or for that node.
+        var mustKeepRole = situation.IsStale || situation.CatchingUp.Contains(node) || mayDisplacePrimary;
         var score = mustKeepRole
             ? StaleStatePolicy.GetRoleKeepingScore(state)
             : situation.GetPromotionScore(resource.Index, node);
+        // The score of an instance that has ended does not carry over to the next one. A score of minus infinity does,
+        // or the primary would be demoted for an instance that then cannot take over.
         var isInactive = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
         return !isInactive || score == Score.MinusInfinity ? score : null;
     }
 
     /// <summary>
-    /// Classifies a copy that has failed or is stopping. A failed probe or a stop under way must not interrupt a unique
-    /// resource that is healthy on another node. If that one has to be recovered anyway, both are stopped first.
+    /// Classifies a copy that has failed or is stopping. It is normally broken. But if the resource is no clone and
+    /// runs healthily on exactly one other node, a failed probe or a stop under way here must not interrupt it there,
+    /// so this copy is only a leftover. If the other copy has to be recovered anyway, this one counts as started. The
+    /// planner then sees the resource active twice, and stops both copies first.
     /// </summary>
     private static Copy ClassifyFailedOrStopping(in Situation situation, Resource resource)
     {
@@ -172,7 +183,8 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         var expecting = situation.Members & table.In(index, ResourceState.Expected);
         // A node that was down may still expect an earlier migration, and no report says where this one went.
         if (expecting.Count > 1) return NodeSet.Empty;
-        // Other instances of a clone may start meanwhile.
+        // The target is the node that expects the resource, or that is starting it. For a clone, a starting node may be
+        // starting another instance, so it counts only if no node expects one.
         return resource.CloneOptions is not null && !expecting.IsEmpty
             ? expecting
             : expecting | (situation.Members & table.In(index, ResourceState.Starting));
