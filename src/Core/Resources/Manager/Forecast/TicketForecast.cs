@@ -111,8 +111,8 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
     {
         var allTrue = Cluster.Groups.Select(_ => true).ToArray();
         var unrestricted = situation with
-        // IsWanted says, by group, whether the group is enabled.
         {
+            // IsWanted says, by group, whether the group is enabled.
             IsWanted = allTrue, IsManaged = allTrue,
             EnabledMemberCounts = [.. Cluster.Groups.Select(each => each.Members.Count)],
         };
