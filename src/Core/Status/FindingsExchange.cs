@@ -8,6 +8,10 @@ namespace Ocf.Resources;
 /// Fetches the findings of the other members when a client asks, so a cluster that is not monitored sends nothing. A
 /// client gets only reports that have arrived after its request.
 /// </summary>
+/// <remarks>
+/// A finding is a warning that a node reports, with its remedy. A notice is a finding that only informs. Members of an
+/// earlier release send a <c>WarningsReport</c> with plain sentences in place of a <c>FindingsReport</c>.
+/// </remarks>
 internal sealed class FindingsExchange(ManagerView view)
 {
     // The latest report of each member, by node index.

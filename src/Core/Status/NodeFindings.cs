@@ -7,6 +7,7 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>Collects the findings of one node from its components and its machine.</summary>
+/// <remarks>A finding is a warning with its remedy.</remarks>
 internal sealed class NodeFindings(HostFacts host)
 {
     // Each kind of finding has a code, a text and a remedy. The Of and About methods fill in its placeholders.
@@ -67,8 +68,8 @@ internal sealed class NodeFindings(HostFacts host)
 
     /// <summary>Problems of this machine that should be fixed, but keep nothing from running.</summary>
     public IEnumerable<Finding> Concerns => host.Machine.Findings
-        .Concat(host.Machine.Concerns
-        .Select(text => LegacyFindingConverter.Other.Of(text) with { Form = FindingForm.Clause }));
+        .Concat(host.Machine.Concerns.Select(
+            text => LegacyFindingConverter.Other.Of(text) with { Form = FindingForm.Clause }));
 
     /// <inheritdoc cref="MachineFacts.Notices"/>
     public IEnumerable<Finding> Notices => Stack.Components.OfType<IFindingSource>().SelectMany(each => each.Notices)
@@ -108,15 +109,17 @@ internal sealed class NodeFindings(HostFacts host)
     public IReadOnlyList<Finding> SelectForReport(NodeSet members, int maxCount)
     {
         Finding[] all = [.. LocalFindings, .. FindImpairedPeers(members)];
-        // Number the findings of each code from zero and sort by that rank. Each keeps its position in the full list.
+        // Rank the findings within their code, and sort by that rank. Each keeps its position in the full list.
         var groupsByCode = all.Index().GroupBy(each => each.Item.Code);
-        var withRankInCode = groupsByCode.SelectMany(sameCode => sameCode.Take(MaxPerCode).Index());
-        var ranked = withRankInCode.OrderBy(each => each.Index).Select(each => each.Item);
+        var withRankInCode = groupsByCode.SelectMany(
+            sameCode => sameCode.Take(MaxPerCode).Select((entry, rank) => (Entry: entry, Rank: rank)));
+        var ranked = withRankInCode.OrderBy(each => each.Rank).Select(each => each.Entry);
         var chosen = new SortedDictionary<int, Finding>();
         var remainingLength = MaxReportLength;
 
         // If some are left out, one slot is needed for the finding that says how many.
-        foreach (var (position, finding) in ranked.Take(all.Length <= maxCount ? maxCount : maxCount - 1))
+        var slotCount = all.Length <= maxCount ? maxCount : maxCount - 1;
+        foreach (var (position, finding) in ranked.Take(slotCount))
         {
             var size = SizeOf(finding);
             if (size > remainingLength) continue;

@@ -22,7 +22,11 @@ public sealed class StatusBuilder
     private readonly NodeFindings _findings;
     private readonly IManager _manager;
     private readonly IInstantiation _executor;
+
+    // The current view; null if this node has none.
     private readonly View? _view;
+
+    // The nodes of the view, including the remote nodes, and those of them whose resources are known.
     private readonly NodeSet _members;
     private readonly NodeSet _reported;
 
@@ -47,8 +51,8 @@ public sealed class StatusBuilder
     private DetachedNodes Detached => (Stack.Of<IFencing>() as Fencer)?.Detached ?? DetachedNodes.None;
 
     /// <summary>
-    /// Reads the status for an observer between two steps. No member is queried, so only a coordinator knows the state
-    /// of all members.
+    /// Reads the status for an observer, such as the simulator, that looks at the node between two of its steps. No
+    /// member is queried, so only a coordinator knows the state of all members.
     /// </summary>
     public static StatusTold Read(HostFacts host, Instant now) =>
         CreateForObserver(host).Read(new GetStatus { IsDetailed = true }, now);
@@ -168,6 +172,7 @@ public sealed class StatusBuilder
                 var instance = ReadInstance(node, resource.Index);
                 if (instance is not { State: ResourceState.Stopped, FailCount: 0 }) instances.Add(instance);
             }
+            // A detached node has no daemon, but has reported what it left running.
             foreach (var node in (Detached.NodesWithKnownResources & _cluster.AllNodes) - _members)
                 if (Detached.IsActiveOn(node, resource.Id))
                     instances.Add(
@@ -219,6 +224,7 @@ public sealed class StatusBuilder
         var pending = fencer.Pending.Select(
             node => new FenceLine(
                 _cluster.NameOf(node), name, Executor: "", Device: "", Attempt: 0, FenceLine.Pending, fencer.Reason));
+        // The places say why the group does or does not run on each node.
         var places = _cluster.FindGroupWith(explainedId) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
         var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
         return ReadBasicDetails() with
@@ -247,13 +253,14 @@ public sealed class StatusBuilder
         if (_reported == _members
             && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
             return analyzer.FindWaits(situation, overview, () => FenceHistory.Of(Stack));
+        // What remains is the wait for quorum, which needs an absent member. A remote node does not judge it.
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
         var quorum = Stack.Of<IQuorum>();
-        // Advise nothing if there is a rival history: a second recovery would split the cluster, and the node's warning
-        // has its own remedy.
-        return quorum is { IsQuorate: true } or NodeQuorum { HasRivalHistory: true }
-            ? []
-            : [analyzer.DescribeQuorumWait(Stack.Of<IFencing>().KnownOff, quorum is NodeQuorum { IsWaiting: true })];
+        // Advise nothing if the cluster has a second, diverged history (a rival). Another recovery would split the
+        // cluster further, and the node's warning about that history has its own remedy.
+        if (quorum is { IsQuorate: true } or NodeQuorum { HasRivalHistory: true }) return [];
+        var waitsForAll = quorum is NodeQuorum { IsWaiting: true };
+        return [analyzer.DescribeQuorumWait(Stack.Of<IFencing>().KnownOff, waitsForAll)];
     }
 
     private DeviceSummary Summarize(DeviceHealth health, Instant now) => new(
@@ -294,6 +301,7 @@ public sealed class StatusBuilder
                     yield return new($"cli-ban-{id}-on-{name}", id, name, Score.MinusInfinity, GetExpiry(id, node));
             }
 
+            // The sign -1 selects the negative scores.
             foreach (var ban in ConfiguredLocations.List(_cluster, group, sign: -1)) yield return ban;
         }
 

@@ -8,6 +8,11 @@ namespace Ocf.Resources;
 /// without a candidate. A member other than the coordinator answers only from reports that it requested after the
 /// client's request arrived, so the client sees the effect of every completed command.
 /// </summary>
+/// <remarks>
+/// There are two kinds of report. <c>overview</c> gathers the members' resource reports in numbered rounds.
+/// <see cref="Exchange"/> fetches their findings, which only a request for health facts needs. A request waits until it
+/// has the reports that it needs, or until its timeout.
+/// </remarks>
 internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview overview, ClientCommandHandler commands)
 {
     /// <summary>
@@ -50,8 +55,9 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     }
 
     /// <summary>
-    /// Answers a request for selected resources without asking other members, unless one of those resources is promoted
-    /// here, or runs here and is not an anonymous clone.
+    /// Answers a request for selected resources without asking other members. That is not done if one of the resources
+    /// is promoted here, or runs here and is not an anonymous clone, because only the other members could tell whether
+    /// it is active twice.
     /// </summary>
     private bool TryAnswerLocally(Instant now, HostedRequest request, Effects effects)
     {
@@ -83,6 +89,7 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
             var silent = next.Request is GetHealthFacts ? Exchange.GetPeersSilentSince(next.Arrivals) : NodeSet.Empty;
             if (!silent.IsEmpty) Exchange.RequestReports(now, silent, effects);
             var hasAllReports = HasReportsAfter(next.Round) && silent.IsEmpty;
+            // The oldest requests come first, so they are the ones beyond the limit.
             var isWithinLimit = remaining <= MaxWaitingRequests;
             var keepsWaiting = !hasAllReports && view.Current is not null && now < next.Due && isWithinLimit;
             if (keepsWaiting) _waiting.Enqueue(next);
@@ -138,6 +145,7 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     /// </summary>
     private void ChooseCandidate(OrderGiven command, Instant now, Effects effects)
     {
+        // A command for an unknown group is passed on unchanged.
         if (view.Configuration.FindGroup(command.Subject) >= 0)
         {
             if (overview.CurrentSituation is not { } situation)

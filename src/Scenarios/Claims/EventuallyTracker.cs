@@ -5,13 +5,21 @@ namespace Ocf.Scenarios;
 /// become true before the deadline, and stay true for the <c>hold</c> time. Whatever fulfils one obligation fulfils all
 /// open ones, so only the oldest open one is remembered.
 /// </summary>
+/// <remarks>
+/// A world is the environment in which the scenario runs, such as the simulator or the lab. A world that cannot observe
+/// a fact evaluates the condition to null, and a deadline that is missed for that reason leaves the claim undecided.
+/// </remarks>
 internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimTracker(scenario, claim)
 {
     private readonly DelayedEffectDetector _delayedEffect = new(claim);
 
     // When the oldest open obligation began; null if none is open. A negative After means the start of the run.
     private TimeSpan? _openSince = claim.After < 0 ? TimeSpan.Zero : null;
+
+    // Since when the condition has been true without a break; null while it is not.
     private TimeSpan? _trueSince;
+
+    // Whether any obligation has been fulfilled, and when the hold of the last such obligation began.
     private TimeSpan _fulfilledAt;
     private bool _isFulfilled;
 
@@ -19,7 +27,8 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     private string _lastValues = "nothing was observed";
     private ulong? _lastDigest;
 
-    // Whether this world could not evaluate the condition in the last observation, and its values if so at a deadline.
+    // Whether the condition could not be evaluated in the last observation. If that was so at a deadline,
+    // _unknownValues has the condition's values then; otherwise it is empty.
     private bool _isUnknown;
     private string _unknownValues = "";
 
@@ -29,8 +38,15 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     // The last time since _openSince that the condition became false before its hold was over.
     private (TimeSpan At, TimeSpan Lasted, string Values)? _interruptedHold;
 
-    public override bool IsDecided =>
-        Failure is not null || ((_isFulfilled || _unknownValues != "") && _openSince is null);
+    public override bool IsDecided
+    {
+        get
+        {
+            if (Failure is not null) return true;
+            var hasClosedObligation = _isFulfilled || _unknownValues != "";
+            return hasClosedObligation && _openSince is null;
+        }
+    }
 
     public override TimeSpan? NextDeadline
     {
@@ -94,6 +110,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         }
 
         _trueSince ??= now;
+        // If the condition became true too late, report the values from when it was last not true.
         if (Later(_trueSince.Value, openedAt) > deadline) HandleMissedDeadline(deadline, _lastValues);
         else TryFulfill(_trueSince.Value, openedAt, now);
     }
@@ -135,6 +152,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         _isFulfilled = true;
         _fulfilledAt = holdStart;
         _openSince = null;
+        // A condition that was true all along may only have been seen before the step took effect, so keep watching it.
         if (!_wasEverUntrue && Claim.After >= 0) _delayedEffect.Begin(openedAt);
         return true;
     }

@@ -9,11 +9,15 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
 {
     // Null until the claim's step has run. A negative step index means that the claim refers to a time, not to a step.
     private TimeSpan? _deadline = claim.After < 0 ? claim.Within : null;
+
+    // Whether the condition has been evaluated at or after the current deadline.
     private bool _hasReachedDeadline;
+
     private bool _isWindowClosed;
     private TimeSpan _lastObserved;
 
-    // The condition's values when this world last could not evaluate it; null if it always could.
+    // The condition's values when this world (the simulator or the lab) last could not evaluate it; null if it always
+    // could.
     private string? _unknownValues;
 
     public override bool IsDecided =>
@@ -34,6 +38,7 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
 
     public override void OnStepStarted(int step, TimeSpan now)
     {
+        // The step that ends the window counts only after the claim has got a deadline.
         if (_deadline is not null && step == Claim.Window.Until?.Step) _isWindowClosed = true;
         if (_isWindowClosed || step != Claim.After) return;
         _deadline = now + Claim.Within;
@@ -46,7 +51,7 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
 
     public override void Observe(TimeSpan now, IFacts facts)
     {
-        if (now >= ClosingTime) _isWindowClosed = true;
+        if (ClosingTime is { } closingTime && now >= closingTime) _isWindowClosed = true;
         if (_isWindowClosed || _deadline is not { } deadline || now < deadline) return;
         var isTrue = Claim.That.Judge(facts);
         if (isTrue is null) _unknownValues = Claim.That.Explain(facts);

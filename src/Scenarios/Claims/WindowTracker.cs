@@ -23,12 +23,14 @@ internal sealed class WindowTracker : ClaimTracker
     private TimeSpan? _seenAt;
     private string _seenValues = "";
 
-    // The condition's values when this world last could not evaluate it; empty if it always could.
+    // The condition's values when this world (the simulator or the lab) last could not evaluate it; empty if it always
+    // could.
     private string _unknownValues = "";
 
     public WindowTracker(Scenario scenario, Claim claim)
         : base(scenario, claim)
     {
+        // A window without a start, or with the start time zero, begins at once.
         _isStartReached = claim.Window.From is null or { Step: < 0, Time.Ticks: 0 };
     }
 
@@ -57,9 +59,15 @@ internal sealed class WindowTracker : ClaimTracker
         }
     }
 
-    private bool IsOpen =>
-        _isStartReached && !_isEndReached && (Claim.Window.During < 0 || _isDuringStepRunning)
-            && !_isOutsideStepRunning;
+    private bool IsOpen
+    {
+        get
+        {
+            var hasDuringStep = Claim.Window.During >= 0;
+            if (hasDuringStep && !_isDuringStepRunning) return false;
+            return _isStartReached && !_isEndReached && !_isOutsideStepRunning;
+        }
+    }
 
     public override void OnStepStarted(int step, TimeSpan now)
     {
@@ -107,8 +115,9 @@ internal sealed class WindowTracker : ClaimTracker
         if (_unknownValues != "" && _seenAt is null)
             return UndecidedResult(now, $"not known in this world: {_unknownValues}");
         if (Claim.Kind != ClaimKind.Sometimes) return HeldResult(now, DescribeCoverage());
-        return _seenAt is { } at ? HeldResult(at, $"seen: {_seenValues}") : UndecidedResult(
-            now, $"not seen in this run; {DescribeCoverage()}");
+        return _seenAt is { } at
+            ? HeldResult(at, $"seen: {_seenValues}")
+            : UndecidedResult(now, $"not seen in this run; {DescribeCoverage()}");
     }
 
     private string DescribeCoverage()

@@ -42,6 +42,8 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         private readonly List<ProgramCall> _otherMembers = [];
         private readonly GroupReplica _replica = new(workload.NextReplicaId(), workload.MatchesOtherReplicas);
         private readonly LongMessageChecker _longMessageChecker = new(workload.Stage.ReportWrongAnswer);
+
+    // How many parts of long messages have been sent. Each long message has the same number of parts.
         private int _sentPartCount;
 
         // This client's id in the group; null until it has seen its own join.
@@ -56,7 +58,8 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         {
             _group = group;
             _link = workload.Stage.Connect(node, this);
-            // Some clients specify no rules, so separate partitions may create the same group with different rules.
+            // The group "g1" is open to outsiders and has a quorum rule; the others are closed. One client in four
+            // specifies no rules, so separate partitions may create the same group with different rules.
             var groupRules = group == "g1"
                 ? new GroupRules(IsClosed: false, AsksMembers: false, GroupQuorumRule.LastView)
                 : new GroupRules(IsClosed: true, AsksMembers: false);
@@ -80,10 +83,12 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
                 return;
             }
 
+            // One turn in twenty also expels a random other member.
             if (_otherMembers.Count > 0 && random.Below(20) == 0)
                 SendGroupAction(
                     GroupItemKind.Expelled, _otherMembers[(int)random.Below(_otherMembers.Count)], content: default);
             var isInLongMessage = _sentPartCount % LongMessageChecker.PartsPerMessage > 0;
+            // Finish a long message that has begun. Otherwise one turn in six begins a new one.
             var sendRequest = isInLongMessage || random.Below(6) == 0 ? NextPart() : NextMessages();
             _link?.Send(++_lastCall, sendRequest);
             workload.WakeAfterThinkTime(this, random);
@@ -104,6 +109,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         {
             var (message, partIndex) = Math.DivRem(_sentPartCount, LongMessageChecker.PartsPerMessage);
             _sentPartCount++;
+            // Every second long message needs quorum, and every second of those is sent as a safe message too.
             return new SayInGroup(
                 _group, JoinCall, [LongMessageChecker.CreatePart(-1 - message, partIndex)], IsSafe: message % 4 == 2,
                 IsPart: partIndex < LongMessageChecker.PartsPerMessage - 1, NeedsQuorum: message % 2 == 0);
@@ -128,7 +134,8 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
                 {
                     _otherMembers.Remove(gone);
                     // A member may be lost with its node only after a transitional view without that node.
-                    if (reason == GoneReason.NodeGone && _transitionalView?.Together.Contains(gone.Node) != false)
+                    var wasAnnounced = _transitionalView is not null && !_transitionalView.Together.Contains(gone.Node);
+                    if (reason == GoneReason.NodeGone && !wasAnnounced)
                         stage.ReportWrongAnswer("a member goes with its node, and no transitional view has said so");
                 }
             }
@@ -138,6 +145,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
             }
             else if (answer is GroupStateTold { Step: GroupStateStep.Wanted, Member: var joiner } stateRequest)
             {
+                // The group asks this member to give its state to one that is joining.
                 SendGroupAction(GroupItemKind.StateGiven, joiner, _replica.SerializedState, stateRequest.Request);
             }
             else if (answer is SaidInGroup { Outcome: GroupOutcome.Expelled or GroupOutcome.OtherRules })
@@ -156,6 +164,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         private void CheckMessage(MessageTold message)
         {
             workload._orderChecker.CheckDelivery(message, ref _lastMessage);
+            // Only this client's own messages are counted here, and no later part of a long message.
             if (message.IsRest || message.From != _self) return;
             _receivedCount++;
             if (BitConverter.ToInt32(message.Content.Bytes.Span) != _receivedCount)

@@ -8,6 +8,10 @@ namespace Ocf.Scenarios;
 /// MODEL: all clocks are accurate. A leader renews its lease a few times, and then resigns or hangs. It acts as leader
 /// from its first renewal until its lease expires, it learns that it has lost the lead, or its daemon ends.
 /// </summary>
+/// <remarks>
+/// An election uses two entries of the replicated state: the lead entry, which the leader holds, and the renewal entry,
+/// which it writes to renew its lease. <see cref="LeaseTerms"/> has the client-side rules, and builds the changes.
+/// </remarks>
 internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
@@ -42,6 +46,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
         {
+            // The last answer ends the candidacy. An answer with the state Held says that this candidate is elected.
             if (isLast) OnEnded();
             if (answer is not HoldTold { State: HoldState.Held } held) return;
             _token = held.Token;
@@ -67,6 +72,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             if (_token > 0) return;
             ReadEntry(terms.LeadKey, lead => ReadEntry(terms.RenewalKey, renewal =>
             {
+                // Look returns the change that removes the leader if neither entry has changed for a whole lease.
                 var removal = terms.Look(lead.Value ?? "", lead.Changed, renewal.Changed, new TimeSpan(_stage.Now));
                 if (removal is not null && _token == 0)
                     ApplyChange(removal, _ => Schedule(terms.BetweenLooks.Ticks, PollLeader));
@@ -108,6 +114,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
 
             Schedule(terms.BetweenRenewals.Ticks, Renew);
             if (leaseEnd == 0) return;
+            // The first renewal makes this candidate the leader, which is recorded for the invariant checkers.
             if (_leaseEnd == 0) _stage.HoldersOf(terms.LeadKey).Add(new EntryHolder(node, _token));
             _leaseEnd = leaseEnd;
             // Stop leading when the lease expires, unless a later renewal has extended it.

@@ -22,6 +22,8 @@ internal sealed class StateWorkload : IClientWorkload
     private readonly Workload _workload;
     private readonly KvHistory _history;
     private readonly long _endTicks;
+
+    // The value for the latest operation. Each operation gets a new one, so a read shows which write it has seen.
     private long _lastValue;
 
     public StateWorkload(IClientEnvironment stage, Workload workload, bool keepsLatencies)
@@ -36,6 +38,7 @@ internal sealed class StateWorkload : IClientWorkload
 
     public string Id => _workload.Id;
 
+    /// <summary>Whether the workload has no end to wait for, or its last operations have had time to finish.</summary>
     public bool IsFinished =>
         _workload.Until is not { } until || _stage.Now >= (until + _workload.Timeout * 2).Ticks;
 
@@ -70,7 +73,8 @@ internal sealed class StateWorkload : IClientWorkload
         client.PendingRequest = null;
         if (type == EntryType.Ok) client.RememberResult(request);
         _history.RecordCompletion(request, type, error);
-        // Info means that the outcome is unknown. The client then continues under a new process number.
+        // Info is Jepsen's name for an unknown outcome. Such an operation may still take effect later, so the client
+        // continues under a new process number, which no other client uses.
         if (type == EntryType.Info) client.Process += _workload.Clients;
         ScheduleNextOperation(client, minimumDelay: 0);
     }

@@ -15,6 +15,7 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
     {
         var member = new Member(this, node, random);
         var group = random.Below(KeyCount);
+        // The groups differ in their rules by number, so that several combinations are covered.
         var quorum = group % 2 == 0 ? GroupQuorumRule.None : GroupQuorumRule.Majority;
         var admission = group < 2
             ? null
@@ -39,12 +40,13 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
 
         protected override void OnTurn()
         {
+            // One ballot or proposal in three also suggests a new state for the group.
             var state = RandomSource.Below(3) == 0 ? $"s{RandomSource.Below(1000)}" : null;
             if (_openVoteRequest is { } voteRequest)
             {
-                var vote = RandomSource.Below(4) > 0
-                    ? Vote.Approve
-                    : RandomSource.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
+                var approves = RandomSource.Below(4) > 0;
+                var vote = approves ? Vote.Approve : RandomSource.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
+                // One ballot in eight also sets a random default vote.
                 bool? defaultVote = RandomSource.Below(8) == 0 ? RandomSource.Below(2) == 0 : null;
                 var ballot = new Ballot(voteRequest.Number, voteRequest.Phase, vote, Message: "", state, defaultVote);
                 // One time in ten the client does not vote, and one time in ten it keeps the request to vote again.
@@ -55,6 +57,7 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
             {
                 // The rule for approval: 0 needs all voters, 1 a majority, and 2 a fixed weight of votes.
                 var rule = RandomSource.Below(3);
+                // One proposal in ten expels a random voter. Zero expels nobody.
                 var expelledVoter =
                     RandomSource.Below(10) == 0 ? _voters[(int)RandomSource.Below(_voters.Count)].Id : 0;
                 Send(new ProposeVote(FirstCall, new Proposal(
@@ -74,8 +77,8 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
             if (answer is VotersTold response)
             {
                 _voters = response.Voters;
-                // The first list of voters answers the join.
-                IsWaiting = IsWaiting && _hasJoined;
+                // The first list of voters answers the join, and so ends the wait for it.
+                if (!_hasJoined) IsWaiting = false;
                 _hasJoined = true;
             }
             else if (answer is VoteAsked voteRequest)

@@ -4,9 +4,17 @@ namespace Ocf.Resources;
 
 /// <summary>One ticket at one arbiter, which reserves it for one site at a time (paper 4.2.4).</summary>
 /// <remarks>
+/// <para>
+/// When the arbiter leases the ticket to a site, the holder, it also reserves it: it refuses the ticket to other sites
+/// for the reservation time, which covers the lease and the stop of the resources after it. A reservation also names a
+/// lessee, a random id that tells the holder from a clone or a restored backup with the same site name. A term is the
+/// version of the ticket's assignment; each grant, revocation or handover begins a new one.
+/// </para>
+/// <para>
 /// No timestamp is stored, so after a restart the reservation counts from the arbiter's start. An arbiter to which a
-/// ticket is new may have lost a reservation. It is therefore in quarantine for one reservation time, during which it
-/// only renews a lease that a site still has.
+/// ticket is new may have lost its record of a reservation. It is therefore in quarantine for one reservation time,
+/// during which it only renews a lease that a site still has.
+/// </para>
 /// </remarks>
 /// <param name="knownSince">When this incarnation of the arbiter learnt of the ticket.</param>
 /// <param name="stored">The ticket's record at that time.</param>
@@ -27,10 +35,10 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
     // When the term began here, or the quarantine ended.
     private Instant _termOpenedAt = knownSince;
 
-    // When the lessee last asked. A lessee is the random id under which a site holds the ticket.
+    // When the lessee of the current reservation last asked.
     private Instant _lesseeLastHeardAt = knownSince;
 
-    // The period in which a series of requests by other lessees of the holding site counts as a clone of that site.
+    // While other lessees keep asking under the holder's name: the period in which that is reported as a clone.
     private (Instant From, Instant Until) _clonePeriod;
 
     // The last holder, if its last request reported that it cannot use the ticket.
@@ -50,6 +58,7 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
     public bool Matches(TicketRequest request) =>
         request.Arbiters == Record.Arbiters && request.Sites.SequenceEqual(Record.Sites);
 
+    /// <summary>Whether the ticket is neither granted nor still reserved.</summary>
     public bool IsUnused(Instant now) => !Record.Term.IsGrant && now >= _reservedUntil;
 
     /// <summary>
@@ -72,6 +81,8 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
             Record = Record with { Term = request.Newest };
             _termOpenedAt = now;
         }
+        // A release ends only the sender's own reservation, and only one from an earlier term. So a release that
+        // arrives late cannot free a ticket that the site has acquired again.
         if (request.Action == TicketAction.Release && IsHeldBy(site, request) && Record.HeldIn.Precedes(request.Term))
         {
             var isHandoverToSelf = request.Term.IsHandover && request.Term.Site == site;
@@ -85,12 +96,14 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         {
             TicketAction.Acquire => request.Term == Record.Term && MayAcquire(now, site, request),
 
-            // The last case is a site that has just reached protocol level 4, and names a lessee for its lease.
+            // A lease may be renewed if the ticket is free here or reserved for the sender. It may also if it is
+            // reserved for the site without a lessee: the site has just reached protocol level 4, and now names one.
             TicketAction.Renew => Record.Holder == "" || IsHeldBy(site, request)
                 || (Record.Holder == site && Record.Lessee == 0),
             _ => false,
         };
         if (isLeased) Reserve(now, site, request);
+        // Only a coordinator's request counts; the site's other members merely watch.
         if (Record.Holder == site && request.Stance != TicketStance.Watches)
             _idleSite = request.Shortfall >= TicketUse.Unusable ? site : null;
         if (Record != previousRecord && Record.Term != TicketTerm.None) effects.Write(Record);
@@ -133,15 +146,18 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         }
         else if (request.Stance != TicketStance.Watches)
         {
-            // A series of requests counts once it has lasted for two silence periods, and ends after a gap of one.
+            // The silence period is the longest gap between the requests of a live lessee. A series of requests counts
+            // once it has lasted for two such periods, and ends after a gap of one.
             var countsFrom = now < _clonePeriod.Until ? _clonePeriod.From : now + request.Silence + request.Silence;
             _clonePeriod = (countsFrom, now + request.Silence);
         }
     }
 
     /// <summary>
-    /// Whether the current reservation lets the sender have the ticket. A silent lessee may be isolated and still run
-    /// the resources, so only a site that runs them itself may replace it.
+    /// Whether the current reservation lets the sender have the ticket. If it is for another lessee of the sender's
+    /// site, there are two ways to replace that lessee. The sender may name it as its predecessor, which it gave up at
+    /// a clean shutdown. Or the lessee has fallen silent, and the sender has restarted and found the resources running.
+    /// Silence alone is not enough, because the lessee may only be isolated, and still run the resources elsewhere.
     /// </summary>
     private bool IsFreeFor(Instant now, string site, TicketRequest request)
     {
@@ -153,13 +169,16 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
     }
 
     /// <summary>
-    /// Whether the sender may acquire the ticket. The site that an operator chose has one reservation time before any
-    /// other may.
+    /// Whether the sender may acquire the ticket. After an operator's grant, the chosen site has one reservation time
+    /// in which only it may. That time counts from the start of the term, or from the end of the last reservation if
+    /// that is later.
     /// </summary>
     private bool MayAcquire(Instant now, string site, TicketRequest request)
     {
         if (Record is not { IsQuarantined: false, Term.IsGrant: true } || !IsFreeFor(now, site, request)) return false;
-        var needsNoWait = Record.Term.Site == site || Record.HeldIn == Record.Term || Record.Term.IsHandover;
+        var isChosenSite = Record.Term.Site == site;
+        var wasHeldInThisTerm = Record.HeldIn == Record.Term;
+        var needsNoWait = isChosenSite || wasHeldInThisTerm || Record.Term.IsHandover;
         return needsNoWait
             || (now >= _termOpenedAt + _reservationBySite[site] && now >= _reservedUntil + _reservationBySite[site]);
     }

@@ -7,12 +7,17 @@ namespace Ocf.Resources;
 /// The state of one arbitrated ticket on one node: its lease, and what the other nodes of the view have reported.
 /// <see cref="TicketKeeper"/> has one for each ticket.
 /// </summary>
+/// <remarks>
+/// A term is the version of the ticket's assignment; each grant, revocation or handover begins a new one. A node is
+/// idle if no resource of the ticket is active on it, and none can start. A node inherits if it has restarted and found
+/// such resources running, although its lease ended with its previous incarnation.
+/// </remarks>
 /// <param name="site">The name of this node's site.</param>
 /// <param name="ticket">The ticket's configuration.</param>
 /// <param name="graceUntil">
 /// Until this time, resources that an earlier incarnation started may keep running without a lease.
 /// </param>
-/// <param name="lessee">See <see cref="SiteLessees"/>.</param>
+/// <param name="lessee">The random id under which this incarnation asks (see <see cref="SiteLessees"/>).</param>
 internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant graceUntil, ulong lessee)
 {
     public const string SameNameConflictText =
@@ -39,6 +44,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
 
     // By node index: the last term in which that node was idle.
     private readonly SortedDictionary<int, TicketTerm> _idleTermByNode = [];
+
+    // The end of the grace period for inherited resources; default once the period no longer applies.
     private Instant _graceUntil = graceUntil;
 
     // The operator's grant or revocation that is under way, if any.
@@ -69,10 +76,11 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         {
             foreach (var fault in Client.Faults.Union(Router.Faults).Order(StringComparer.Ordinal))
                 yield return ArbiterUnreachableFinding.About(Id, fault);
+            // Differing names a site with another reservation time. HasCopy says that a clone asks as the holder.
             if (Client.Answers.FirstOrDefault(each => each.Differing != "") is { Differing: var otherSite })
                 yield return TimesDifferFinding.About(Id, otherSite);
-            if (Client.Answers.Any(each => each.HasCopy && each.Holder == site) && !Client.IsHeldUnderSameName)
-                yield return AskedByCloneFinding.About(Id);
+            var isCloneAsking = Client.Answers.Any(each => each.HasCopy && each.Holder == site);
+            if (isCloneAsking && !Client.IsHeldUnderSameName) yield return AskedByCloneFinding.About(Id);
             if (Client is { IsHeldElsewhere: true, Holder: { } holder }
                 && Client.Answers.Any(each => each.IsHolderIdle && each.Holder == holder))
                 yield return HolderIdleFinding.Of(holder, Id) with { Subject = Id };
@@ -87,6 +95,10 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         Client.PollSoon();
     }
 
+    /// <summary>
+    /// Applies what a peer knows of the ticket. The peer's remaining lease counts from <paramref name="askedAt"/>, and
+    /// is ignored if that is null.
+    /// </summary>
     public void OnPeerReport(NodeId from, SharedTicket shared, Instant? askedAt)
     {
         Client.ApplyPeerReport(shared, askedAt);
@@ -99,8 +111,10 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
 
     /// <summary>Returns this node's state of the ticket, for the other nodes of the view.</summary>
     public SharedTicket CreateReport(Instant now, bool isIdle) =>
-        Client.CreateReport(now, isIdle, IsInheriting) with { HasServed = Handover.HasServedStably,
-            Unreached = Router.UnreachableMask };
+        Client.CreateReport(now, isIdle, IsInheriting) with
+        {
+            HasServed = Handover.HasServedStably, Unreached = Router.UnreachableMask,
+        };
 
     /// <summary>Begins an operator's grant or revocation. Returns false if another is under way.</summary>
     public bool TryBeginChange(ChangeTicket request)
@@ -123,6 +137,7 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     public void Advance(Instant now, bool isRunning, Effects effects)
     {
         Router.Advance(now);
+        // The grace period ends as soon as the site has a lease again, or another site is known to hold the ticket.
         if (now < Client.Lease.Until || Client.IsHeldElsewhere) _graceUntil = default;
         IsInheriting = isRunning && now < _graceUntil;
         var isSiteInheriting = now >= Client.Lease.Until && (IsInheriting || !_inheritingPeers.IsEmpty);
@@ -154,7 +169,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
                 TicketStatus.Unknown,
                 Holder: "",
                 "this node has no lease, and no majority of the arbiters names a holder");
-        // The holder's lease stems from an earlier term, so a later command or a handover has superseded it.
+        // An empty holder means that the ticket is free. If every arbiter that names the holder reserved the ticket in
+        // an earlier term, a later command or a handover has superseded the holder's lease.
         if (holder != "" && Client.Answers.All(each => each.Holder != holder || each.HeldIn.Precedes(Client.Term)))
             return new(
                 Id, TicketStatus.Releasing, holder,
@@ -163,7 +179,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         if (Client.IsHeldUnderSameName) return new(Id, TicketStatus.Elsewhere, holder, $"it is {SameNameConflictText}");
         if (!Client.Term.IsGrant)
             return new(Id, TicketStatus.Revoked, Holder: "", "no site takes it until it is granted");
-        // The time until a majority of the arbiters have ended their quarantine.
+        // The time until a majority of the arbiters have ended their quarantine. An arbiter to which the ticket is new
+        // grants no new lease during that time, because it may have lost its record of an existing one.
         var quarantineTicks =
             Client.Answers.Select(each => each.Quarantine.Ticks).Order().ElementAt(Client.Ticket.Majority - 1);
         var explanation = quarantineTicks > 0

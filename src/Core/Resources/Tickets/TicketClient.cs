@@ -29,6 +29,18 @@ internal enum TicketDuty
 /// round at a time, and each round queries, acquires, renews or releases. A lease needs a majority within one round,
 /// counts from the start of that round, and is never stored.
 /// </summary>
+/// <remarks>
+/// <para>
+/// A site without the ticket queries until a majority reports it as available, waits for the sites ranked before it,
+/// and acquires it. It then renews the lease whenever that is old enough. A grant, revocation or handover begins a new
+/// term. The old lease is then draining: nothing starts under it, and it is released once the resources have stopped.
+/// </para>
+/// <para>
+/// An arbiter that grants a lease reserves the ticket, that is, refuses it to other sites for somewhat longer than the
+/// lease. A reservation names the site and a lessee: a random id that tells this cluster from a clone or a restored
+/// backup with the same name.
+/// </para>
+/// </remarks>
 /// <param name="site">The name of this node's site.</param>
 /// <param name="ticket">The ticket's configuration.</param>
 /// <param name="lessee">Random for each incarnation; zero for a site of release 0.2.0.</param>
@@ -43,6 +55,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>The cap on the count of vacant rounds, which exceeds the wait of the last rank.</summary>
     private const int MaxVacantRounds = 4 * ArbitratedTicket.MaxSites;
 
+    // The round in progress; null between rounds.
     private Round? _round;
     private TicketAction _lastAction;
 
@@ -51,6 +64,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     // Whether a reservation without a lessee is this site's. An arbiter of release 0.2.0 stores no lessee.
     private bool _hasReserved;
+
+    // Whether this node has given up its lessee, after which it only queries.
     private bool _hasEndedLessee;
 
     public SiteLessees Lessees { get; private set; } = new(lessee);
@@ -185,6 +200,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     public ArbiterCall[] Poll(Instant now, TicketDuty duty, ref long lastCallId)
     {
         if (IsRoundInProgress) return [];
+        // Only an action that follows a query skips the poll interval, so an action that fails is not repeated at once.
         var action = ChooseAction(now, duty);
         var skipsWait = action != TicketAction.Query && _lastAction == TicketAction.Query;
         if (now < NextPoll && !skipsWait) return [];
@@ -199,9 +215,10 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
             Lessees.Predecessor, Shortfall);
         _hasReserved |= action == TicketAction.Acquire;
 
-        // A renewal must finish within the lease: after a gap, its acceptance by a quarantined arbiter proves nothing.
-        // An acquisition that took longer could count an arbiter that was wiped meanwhile and has renewed another
-        // site's lease.
+        // A renewal counts only if it succeeds before the lease ends. An arbiter that has lost its store accepts any
+        // renewal, which proves nothing once the lease has had a gap. An acquisition counts only within acquire-after.
+        // A slower one could rely on an arbiter that was wiped after it answered, and has since renewed another site's
+        // lease.
         var deadline = action == TicketAction.Renew ? Lease.Until : now + Ticket.AcquireAfter;
         var firstCallId = lastCallId + 1;
         _round = new Round(firstCallId, request, deadline, now + Ticket.Expire, Ticket.Arbiters, Lease.Until);
@@ -218,6 +235,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     public void OnReply(Instant now, ArbiterReply reply)
     {
+        // Ignore a reply that does not belong to the round in progress.
         if (_round is not { } round || reply.Id < round.FirstCallId
             || reply.Id >= round.FirstCallId + round.Arbiters.Count)
             return;
@@ -248,7 +266,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         if (round.Request.Action == TicketAction.Release) ReleasedTerm = round.Request.Term;
 
         // If another site holds the ticket and this round has not extended the lease, drop the lease. Either it was
-        // released, or a clock has stood still, in which case this limits the harm.
+        // released, or a clock has stood still so that the lease has lasted too long; dropping it then limits the harm.
         if (IsHeldElsewhere && Lease.Until == round.PreviousLeaseEnd) Lease = (Lease.Term, default);
         if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _hasReserved = false;
         _vacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
@@ -258,8 +276,14 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
 
     private bool IsMajority(Func<TicketAnswer, bool> agrees) => Answers.Count(agrees) >= Ticket.Majority;
 
-    private bool IsReservedForThisCluster(TicketAnswer answer) => answer.Holder == site
-        && (answer.Lessee == 0 ? Lessees.Current == 0 || _hasReserved : Lessees.Contains(answer.Lessee));
+    /// <summary>Whether the arbiter has reserved the ticket for this very cluster, and not for a clone of it.</summary>
+    private bool IsReservedForThisCluster(TicketAnswer answer)
+    {
+        if (answer.Holder != site) return false;
+        if (answer.Lessee != 0) return Lessees.Contains(answer.Lessee);
+        // The reservation names no lessee. It is ours if this site uses none, or has asked for the reservation itself.
+        return Lessees.Current == 0 || _hasReserved;
+    }
 
     /// <summary>
     /// Whether an answer lets this node acquire. An arbiter of release 0.2.0 offers a reserved ticket to any cluster
@@ -270,8 +294,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
             && (answer.Holder != site || answer.Lessee != 0 || IsReservedForThisCluster(answer) || IsInheriting);
 
     /// <summary>
-    /// Adopts the lessee that the arbiters have for this site. A coordinator may have ended before it shared the lease
-    /// that it had acquired.
+    /// Adopts the lessee under which the arbiters have reserved the ticket for this cluster. A previous coordinator may
+    /// have acquired a lease under its own lessee, and ended before it shared that lease. While this node has a lease,
+    /// it changes its lessee only if a majority names the other one.
     /// </summary>
     private void ResumeLessee(Instant now)
     {
@@ -289,11 +314,13 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     {
         if (duty == TicketDuty.Watch || _hasEndedLessee) return TicketAction.Query;
         var state = GetLeaseStateAt(now);
-        var renewal = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq ? TicketAction.Renew : TicketAction.Query;
+        var isRenewalDue = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq;
+        var renewal = isRenewalDue ? TicketAction.Renew : TicketAction.Query;
         if (state == LeaseState.Held) return renewal;
         // The holder goes first, then the site that the term names, then the others in their configured order.
         var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
         if (Term.IsGrant && _vacantRounds > RoundsPerRank * rank && ShouldAcquire()) return TicketAction.Acquire;
+        // Release as long as any arbiter still has a reservation of this cluster from an earlier term.
         if (duty == TicketDuty.Release
             && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(Term)))
             return TicketAction.Release;
@@ -308,6 +335,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     {
         if (IsInheriting) return true;
         var isGrantedHere = Term.Site == site && !Term.IsHandover;
+        // An operator's grant overrides the checks below only until the ticket has been held once in its term.
         if (isGrantedHere && !IsMajority(each => each.HeldIn == Term)) return true;
         if (Shortfall >= TicketUse.Unusable || Successor is not null) return false;
         // Leave the ticket to the target of a handover if that site is as good as this one.
@@ -326,6 +354,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>
     /// One request to all arbiters, with consecutive call ids. If a majority grants it before the
     /// <paramref name="Deadline"/>, the lease lasts until <paramref name="LeaseEnd"/>.
+    /// <paramref name="PreviousLeaseEnd"/> is when the lease was to end as the round began.
     /// </summary>
     private sealed record Round(
         long FirstCallId, TicketRequest Request, Instant Deadline, Instant LeaseEnd,

@@ -6,6 +6,11 @@ namespace Ocf.Resources;
 /// Decides when the holder of a ticket hands it over to another site. A handover only begins a new term, as an
 /// operator's grant does, so the rules of a planned move keep the sites exclusive whatever is decided here.
 /// </summary>
+/// <remarks>
+/// A site's shortfall is the number of the ticket's resources that it could not run, and a better site is one with a
+/// lower shortfall. The service is those resources. A streak is a series of handovers after none of which the service
+/// has run for long. A lease is draining once a later term is known: the site stops the resources and releases it.
+/// </remarks>
 internal sealed class TicketHandover(string site, TicketClient client)
 {
     /// <summary>
@@ -25,12 +30,17 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// <summary>How long a service must run to end a streak of handovers.</summary>
     private static readonly TimeSpan StableServiceTime = TimeSpan.FromMinutes(10);
 
+    // How well this site can run the ticket's resources, as last reported.
     private TicketUse _use = new(client.Ticket.Id, Shortfall: 0);
+
     // The last term in which the service has run at this site for long enough to end a streak.
     private TicketTerm _stableServiceTerm = TicketTerm.None;
+
+    // Since when this site has held the ticket with the whole service running; null while it does not.
     private Instant? _servingSince;
 
-    // When another site was first and last seen to be better. A failure that expires interrupts that for a moment.
+    // When another site was first and last seen to be better; null if none was lately. Short gaps are tolerated,
+    // because this site looks as good for a moment whenever one of its failures expires.
     private (Instant First, Instant Last)? _betterSiteSeen;
 
     /// <summary>Whether the service has run long enough in this term to end a streak of handovers.</summary>
@@ -43,6 +53,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
     {
         var id = client.Ticket.Id;
         var state = client.GetLeaseStateAt(now);
+        // Warn if a granted ticket would be of no use here, or if this site holds it and cannot run all resources.
         if (state == LeaseState.None && client.Term.IsGrant
             && _use is { Shortfall: TicketUse.Unusable, Missing: not "" })
             return NotUsableFinding.About(id, _use.Missing);
@@ -76,8 +87,9 @@ internal sealed class TicketHandover(string site, TicketClient client)
         var isHeld = client.GetLeaseStateAt(now) == LeaseState.Held;
         if (isHeld && use.IsServing) _servingSince ??= now;
         else _servingSince = null;
-        if (now - _servingSince >= StableServiceTime) _stableServiceTerm = client.Term;
-        if (!isHeld || use.IsServing || now - _betterSiteSeen?.Last > client.Ticket.Expire) _betterSiteSeen = null;
+        if (_servingSince is { } since && now - since >= StableServiceTime) _stableServiceTerm = client.Term;
+        var isSightingOutdated = _betterSiteSeen is { } seen && now - seen.Last > client.Ticket.Expire;
+        if (!isHeld || use.IsServing || isSightingOutdated) _betterSiteSeen = null;
         var mayHandOver = isHeld && mayAct && use.MayMove && Streak < MaxStreak;
         if (!mayHandOver || client.Successor is not { } successor) return;
 
@@ -97,10 +109,14 @@ internal sealed class TicketHandover(string site, TicketClient client)
     {
         client.Shortfall = TicketUse.Unusable;
         var state = client.GetLeaseStateAt(now);
+        // There is nothing to wait for without a lease, if it may not be released, or if the arbiters do not answer.
         if (state == LeaseState.None || !mayRelease || client.Answers.Count < client.Ticket.Majority) return true;
+        // The handover has begun. It is complete once this node has released the lease, or the ticket is free.
         if (state == LeaseState.Draining) return client.ReleasedTerm == client.Term || client.Holder == "";
+        // A site that may only be restarting names itself. The arbiters then delay the release, so that its next
+        // incarnation can take the reservation over.
         if (client.Successor is { } successor) client.HandOver(mayBeRestart ? site : successor, Streak);
-        // A handover that no majority has confirmed yet is worth waiting for.
+        // Keep waiting while the new term is only proposed, and no majority of the arbiters has confirmed it.
         return client.NewestTerm == client.Term;
     }
 }

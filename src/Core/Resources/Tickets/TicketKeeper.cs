@@ -11,9 +11,20 @@ namespace Ocf.Resources;
 /// own clock, and passes it to the next coordinator.
 /// </summary>
 /// <remarks>
+/// <para>
 /// This folder holds both ends of arbitrated tickets. At a site, <c>TicketKeeper</c> has a <c>SiteTicket</c> for each,
 /// <c>TicketClient</c> polls the arbiters, and <c>TicketChange</c> grants or revokes. At an arbiter,
 /// <c>TicketService</c> has a <c>ServedTicket</c> for each, which is reserved for one site at a time.
+/// </para>
+/// <para>
+/// A node is idle for a ticket if no resource of the ticket is active on it, and none can start. After a revocation or
+/// a handover the lease is draining: the coordinator may release it only when every node is idle or off. A lessee is a
+/// random id under which a site holds a ticket, which tells it from a clone with the same name.
+/// </para>
+/// <para>
+/// Leases are shared in an exchange of three messages: an opening, an answer, and a last answer. Each answer echoes the
+/// send time of the message before it, so both nodes can count the other's remaining lease on their own clock.
+/// </para>
 /// </remarks>
 internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     : IComponent, IDescribed, IFindingSource, ITicketStates
@@ -27,7 +38,11 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         "wait until that has expired; 'ocf arbiter status' shows who has it");
 
     private List<SiteTicket> _tickets = [];
+
+    // The current view and its quorum; null before the first view.
     private QuorumDecided? _quorumDecision;
+
+    // Tracks which of the absent nodes are known off.
     private readonly AbsentNodeTracker _standings = new();
     private NodeSet _detached;
 
@@ -39,12 +54,14 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     // How well this site can use each ticket; null if the manager does not report that.
     private IReadOnlyList<TicketUse>? _uses;
 
-    // The site's shutdown, if one has begun in this view.
+    // The tickets to hand over, and the start time, if a shutdown of the site has begun in this view; otherwise null.
     private (IReadOnlyList<string> Tickets, Instant Since)? _siteShutdown;
     private bool _hasCompletedShutdown;
 
     // The random id that this incarnation generated. See SiteLessees.
     private ulong _lessee;
+
+    // The leases as last raised to the other components.
     private TicketLease[] _publishedLeases = [];
 
     // The peers that have answered in this view, and those that have answered in the current exchange.
@@ -55,6 +72,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private (TicketTerm Term, Instant Until, bool IsIdle, ulong Lessee, bool Inherits, int Unreached)[]
         _lastSharedState = [];
     private Instant _now;
+
+    // When the timer is set to fire; default if none is set.
     private Instant _timerAt;
     private long _lastCallId;
 
@@ -236,8 +255,9 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     }
 
     /// <summary>
-    /// Gives up and persists the lessees when the last node of the site leaves. As for a planned move, every other node
-    /// must be off, and this one must have stopped its resources.
+    /// Gives up the lessees when the last node of the site leaves, and stores them, so that the node can take over the
+    /// reservations when it returns. As for a planned move, every other node must be off, and this one must have
+    /// stopped its resources.
     /// </summary>
     private void EndLessees(Effects effects)
     {
@@ -245,7 +265,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         if (!_tickets.TrueForAll(each => _stoppedTicketIds.Contains(each.Id))) return;
         var others = cluster.AllNodes - self;
         var off = _standings.Current.Off;
-        if (!off.Contains(others) || others.Select(MayHaveLeaseWhileOff).Contains(true)) return;
+        var areAllOthersOff = off.Contains(others);
+        if (!areAllOthersOff || MayAnyHaveLeaseWhileOff(others)) return;
         var ended = _tickets
             .Where(each => _now < each.Client.Lease.Until)
             .Select(each => new EndedLessee(each.Id, each.Client.EndLessee()))
@@ -310,6 +331,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             _answeredInView += from;
             _answeredInExchange += from;
         }
+        // Answer an opening, which has no echo, with the second message, and the second with the last.
         if (!shared.IsLast)
             effects.Send(from, CreateSharedMessage(shared.View, shared.SentAt, isLast: askedAt is not null));
     }
@@ -338,6 +360,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         var mayCompleteShutdown = true;
         foreach (var each in _tickets)
         {
+            // Lessees are used unless the view is known to have an older protocol level.
             each.Client.Lessees.IsEnabled = _quorumDecision is not { View.Level: < FeatureLevel.TicketLessees };
             each.Advance(_now, _runningTicketIds.Contains(each.Id), effects);
             if (IsRemote) continue;
@@ -361,6 +384,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     /// <summary>Begins a new exchange with the peers if the state of any ticket has changed.</summary>
     private void ShareChanges(Effects effects)
     {
+        // Only the coordinator announces a changed lease, and unreachable arbiters matter only if there are relays.
         var state = _tickets.Select(each => (
             each.Client.Term, IsCoordinator ? each.Client.Lease.Until : default, _idleTicketIds.Contains(each.Id),
             each.Client.Lessees.Current, each.IsInheriting, Relays.IsEmpty ? 0 : each.Router.UnreachableMask));
@@ -374,7 +398,9 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
     private void RaiseChangedLeases(Effects effects)
     {
-        var leases = _tickets.Select(each => each.GetLeaseAt(_now, IsCoordinator && !_answeredInView.Contains(Peers)));
+        // A new coordinator may lack a lease that a peer has, so it waits until all of them have answered.
+        var leases = _tickets.Select(
+            each => each.GetLeaseAt(_now, awaitsPeers: IsCoordinator && !_answeredInView.Contains(Peers)));
         if (!leases.SequenceEqual(_publishedLeases))
         {
             _publishedLeases = [.. leases];
@@ -408,10 +434,10 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             && ids.Contains(ticket.Id))
         {
             var absent = cluster.AllNodes - view.Nodes;
-            var mayRelease =
-                !GetUndrainedNodes(ticket).Overlaps(absent) && !absent.Select(MayHaveLeaseWhileOff).Contains(true);
-            return _now - since >= ticket.Client.Ticket.AcquireAfter
-                || ticket.Handover.TryHandOverForShutdown(_now, cluster.MemberNodes.Count == 1, mayRelease);
+            var mayRelease = !GetUndrainedNodes(ticket).Overlaps(absent) && !MayAnyHaveLeaseWhileOff(absent);
+            var hasWaitedLongEnough = _now - since >= ticket.Client.Ticket.AcquireAfter;
+            var mayBeRestart = cluster.MemberNodes.Count == 1;
+            return hasWaitedLongEnough || ticket.Handover.TryHandOverForShutdown(_now, mayBeRestart, mayRelease);
         }
 
         // A ticket that the manager's report leaves out is unusable. Without any report, it counts as fully usable.
@@ -435,14 +461,17 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         var responsiveMembers = (_answeredInExchange + self) & members;
         if (2 * responsiveMembers.Count <= members.Count) return TicketDuty.Watch;
 
+        // Keep renewing while a node that may run the resources will still stop them, because it is in the view, or
+        // will be fenced. Detached nodes are not fenced. If neither can be expected, the lease has to expire.
         var undrained = GetUndrainedNodes(ticket);
         var isFencingDue = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
             && !_detached.Contains(undrained);
         if (undrained.Overlaps(view.Nodes) || isFencingDue) return TicketDuty.Keep;
-        var isSafeToRelease =
-            undrained.IsEmpty && !(cluster.AllNodes - view.Nodes).Select(MayHaveLeaseWhileOff).Contains(true);
+        var isSafeToRelease = undrained.IsEmpty && !MayAnyHaveLeaseWhileOff(cluster.AllNodes - view.Nodes);
         return isSafeToRelease ? TicketDuty.Release : TicketDuty.Expire;
     }
+
+    private bool MayAnyHaveLeaseWhileOff(NodeSet nodes) => nodes.Select(MayHaveLeaseWhileOff).Contains(true);
 
     /// <summary>
     /// Whether a node that counts as off may still hold a lease. Fabric fencing leaves a node running

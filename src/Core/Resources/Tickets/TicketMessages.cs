@@ -8,6 +8,13 @@ namespace Ocf.Resources;
 /// The version of a ticket's assignment. Each operator command begins a new term, and so does a handover by the holder.
 /// The greater term wins, and a failover does not change the term.
 /// </summary>
+/// <remarks>
+/// The messages in this file use three more concepts. An arbiter that leases the ticket to a site also makes a
+/// reservation: it refuses the ticket to other sites until the lease is over and the resources have had time to stop. A
+/// lessee is a random id in the reservation, which tells the holder from a clone or a restored backup with the same
+/// site name. An arbiter to which a ticket is new may have lost a reservation, so it is in quarantine for one
+/// reservation time, during which it only renews existing leases.
+/// </remarks>
 /// <param name="Number">
 /// Four bit fields, from the highest bits down: the count of commands, the count of handovers since the last command,
 /// the <see cref="Streak"/>, and the count of commands from release 0.2.0. Because commands have the highest bits, no
@@ -27,12 +34,19 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
     public bool IsGrant => Site != "";
 
     /// <summary>
-    /// Whether a handover began this term. If the lowest field is not zero, a command of release 0.2.0 came after it.
+    /// Whether a handover began this term. A node of release 0.2.0 adds one to the number for a command, so a lowest
+    /// field above zero means that such a command came after the last handover.
     /// </summary>
-    public bool IsHandover => Number % CommandStep >= HandoverStep && Number % StreakStep == 0;
+    public bool IsHandover => HandoverCount > 0 && LegacyCommandCount == 0;
 
     /// <summary>The handovers in a row by sites that could not use the ticket.</summary>
-    public int Streak => IsHandover ? (int)(Number % HandoverStep / StreakStep) : 0;
+    public int Streak => IsHandover ? (int)StreakField : 0;
+
+    private ulong HandoverCount => Number % CommandStep / HandoverStep;
+
+    private ulong StreakField => Number % HandoverStep / StreakStep;
+
+    private ulong LegacyCommandCount => Number % StreakStep;
 
     /// <summary>Whether the number leaves room for later terms.</summary>
     public bool IsPlausible => Number < long.MaxValue;
@@ -43,8 +57,10 @@ internal readonly partial record struct TicketTerm(ulong Number, [Max(Arbitrated
     /// <summary>Returns the later of the two terms.</summary>
     public TicketTerm MaxWith(TicketTerm other) => Precedes(other) ? other : this;
 
+    /// <summary>Returns the term with one more command, and all lower fields cleared.</summary>
     public TicketTerm NextForCommand(string site) => new((Number / CommandStep + 1) * CommandStep, site);
 
+    /// <summary>Returns the term with one more handover and the given streak, and the lowest field cleared.</summary>
     public TicketTerm NextForHandover(string site, int streak) =>
         new((Number / HandoverStep + 1) * HandoverStep + (ulong)streak * StreakStep, site);
 }
@@ -63,7 +79,10 @@ internal enum TicketAction
     /// </summary>
     Renew,
 
-    /// <summary>No node of the site uses a lease of an earlier term, and none will.</summary>
+    /// <summary>
+    /// The site asks the arbiter to end its reservation from an earlier term. It sends this only when none of its nodes
+    /// uses the lease of that term any more, and none will.
+    /// </summary>
     Release,
 }
 
@@ -77,7 +96,8 @@ internal enum TicketStance
     Wants,
 
     /// <summary>
-    /// The site's daemons have restarted and found the resources running, which a clone of a disk would not.
+    /// The site's daemons have restarted and found the resources still running. That shows that the sender is the real
+    /// holder, because a cluster that was started from a copy of its disks would find them stopped.
     /// </summary>
     Inherits,
 }
@@ -86,13 +106,20 @@ internal enum TicketStance
 /// <param name="Sites">The ticket's sites, sorted.</param>
 /// <param name="Arbiters">The number of the ticket's arbiters.</param>
 /// <param name="Reservation">How long the arbiter must refuse the ticket to other sites.</param>
-/// <param name="Newest">The greatest term that the sender knows. The arbiter adopts it.</param>
-/// <param name="Term">The term of the action.</param>
+/// <param name="Newest">
+/// The greatest term that the sender has seen or proposed, even if no majority has it yet. The arbiter adopts it.
+/// </param>
+/// <param name="Term">
+/// The term in which the action is meant: that of the existing lease for a renewal, and otherwise the greatest term
+/// that a majority of the arbiters is known to have.
+/// </param>
 /// <param name="Lessee">
 /// The random id under which the site holds the ticket (<see cref="SiteLessees"/>); zero below protocol level 4.
 /// </param>
 /// <param name="Silence">The time without a request after which a lessee is considered to have ended.</param>
-/// <param name="Predecessor">See <see cref="EndedLessee"/>; zero for none.</param>
+/// <param name="Predecessor">
+/// The lessee that the site gave up at its last shutdown (<see cref="EndedLessee"/>); zero for none.
+/// </param>
 /// <param name="Shortfall">
 /// How far the site falls short of running the ticket's resources; see <see cref="TicketUse"/>.
 /// </param>
@@ -116,13 +143,16 @@ internal sealed partial record TicketRequest(
 }
 
 /// <summary>The state of a ticket at one arbiter, after the request.</summary>
+/// <param name="Term">The greatest term that the arbiter knows.</param>
 /// <param name="Holder">The site for which it is reserved; empty for none.</param>
-/// <param name="HeldIn">The term of the last reservation.</param>
+/// <param name="HeldIn">The term in which the last reservation was made, which may be an earlier one.</param>
 /// <param name="IsLeased">This request has reserved it.</param>
 /// <param name="IsAvailable">The sender could acquire it.</param>
 /// <param name="Quarantine">How much longer this arbiter only renews leases.</param>
-/// <param name="Unseen">A site that has not asked since the arbiter started; empty for none.</param>
-/// <param name="Differing">A site with another reservation time; empty for none.</param>
+/// <param name="Unseen">The name of a site that has not asked since the arbiter started; empty for none.</param>
+/// <param name="Differing">
+/// The name of a site that asks for another reservation time than the sender; empty for none.
+/// </param>
 /// <param name="Lessee">The lessee of the reservation; zero from an arbiter of release 0.2.0.</param>
 /// <param name="HasCopy">Another lessee, such as a cloned site, keeps asking under the name of the holder.</param>
 /// <param name="Candidates">The other sites that would acquire the ticket now.</param>
@@ -162,7 +192,8 @@ internal sealed partial record TicketRefused([Max(200)] string Why) : Message;
 /// gets an answer to one of its own, and can count a lease from a time on its own clock.
 /// </summary>
 /// <param name="SentAt">In ticks of the sender's clock.</param>
-/// <param name="Echo">The time of the message that this one answers; absent in the first.</param>
+/// <param name="Echo">The <c>SentAt</c> of the message that this one answers; absent in the first.</param>
+/// <param name="IsLast">This is the third message, which gets no answer.</param>
 [Wire(42, 3), Since(FeatureLevel.Tickets)]
 internal sealed partial record TicketsShared(
     ViewId View,
@@ -179,6 +210,7 @@ internal sealed partial record TicketsShared(
 
 /// <summary>What a node knows of one ticket.</summary>
 /// <param name="Term">The greatest term that a majority of the arbiters is known to have.</param>
+/// <param name="LeaseTerm">The term of the sender's latest lease, which may be an earlier one.</param>
 /// <param name="Remaining">The time left on the sender's lease; zero without one.</param>
 /// <param name="IsIdle">None of its resources can be active on the sender.</param>
 /// <param name="Lessee">The lessee that the sender uses in its requests to the arbiters.</param>
@@ -243,8 +275,10 @@ internal sealed partial record TicketRecord(
 }
 
 /// <summary>
-/// A lessee that no daemon knows any more, and whose resources are stopped. It may be stored, because only the first
-/// successor that names it gets its reservation.
+/// A lessee that the last node of a site gave up as it shut down, after it had stopped the resources. When the node
+/// returns, it names this lessee as its predecessor, and so takes over the reservation at once. A lessee in use is
+/// never stored, because a copy of the disk could then pose as the holder. Storing an ended one is safe: the first
+/// cluster that names it replaces it in the reservation with its own lessee, so a second one gets nothing.
 /// </summary>
 [Wire, Since(FeatureLevel.TicketLessees)]
 internal readonly partial record struct EndedLessee(

@@ -19,20 +19,23 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
 {
     private const int ChecksPerHeartbeatLimit = 4;
 
-    // For each monitor (index 0 is the default monitor): one bit per recent result, set if it was bad, and the reason
-    // for which it last reported trouble.
+    // For each monitor (index 0 is the default monitor). Bad has one bit per recent result, the newest lowest, which is
+    // set if the result was bad. Concern is the trouble that the last result reported; null if it reported none.
     private (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
 
     // The concern in the client's last health report; null if there was none.
     private string? _reportedConcern;
 
-    // The generation in which the current start-grace period began; zero outside such a period.
+    // A generation is a growing number that identifies one call of Begin, so that outdated timers can be told apart.
+    // This is the generation in which the current start-grace period began; zero outside such a period.
     private long _graceGeneration;
 
     // The heartbeat checks since the last heartbeat.
     private int _silentChecks;
 
-    /// <summary>See <see cref="HealthNoted.Instance"/>; null before the first report.</summary>
+    /// <summary>
+    /// The instance number in the client's health reports (<see cref="HealthNoted.Instance"/>); null before the first.
+    /// </summary>
     public ulong? InstanceNumber { get; set; }
 
     /// <summary>Whether the instance is in its <c>start-grace</c>, during which bad results do not count.</summary>
@@ -42,13 +45,21 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
     public FailureNoticed? PendingFailure { get; set; }
 
     /// <summary>Why the instance is degraded; null if it is healthy.</summary>
-    public string? DegradedReason => IsSilentFor(resource.Watch.HeartbeatWarning)
-        ? "its heartbeat is late"
-        : _reportedConcern ?? Array.Find(_monitors, static each => each.Concern is not null).Concern;
+    public string? DegradedReason
+    {
+        get
+        {
+            if (IsSilentFor(resource.Watch.HeartbeatWarning)) return "its heartbeat is late";
+            return _reportedConcern ?? Array.Find(_monitors, static each => each.Concern is not null).Concern;
+        }
+    }
 
     private TimeSpan CheckInterval => new(resource.Watch.HeartbeatLimit.Ticks / ChecksPerHeartbeatLimit);
 
-    /// <summary>Restarts the tracking when the instance runs in a new role.</summary>
+    /// <summary>
+    /// Restarts the tracking when the instance runs in a new role. The <c>start-grace</c> begins only if
+    /// <paramref name="hasStarted"/> is true.
+    /// </summary>
     public void Begin(long generation, bool hasStarted, Effects effects)
     {
         Invariant.That(generation > _graceGeneration);
@@ -87,6 +98,7 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
         Invariant.That(!isBad || concern is not null);
         Invariant.That(resource.Watch.Window is > 0 and <= WatchOptions.MaxWindow);
         var countsAsBad = isBad && !IsInGrace;
+        // Shift the new result in, and keep only the results within the window.
         var windowMask = uint.MaxValue >> (WatchOptions.MaxWindow - resource.Watch.Window);
         var badResults = (_monitors[monitor].Bad << 1 | (countsAsBad ? 1u : 0)) & windowMask;
         _monitors[monitor] = (badResults, concern);
@@ -102,11 +114,13 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
     /// <summary>
     /// Records a heartbeat check. Returns true once, when the silence has become a failure. It counts checks rather
     /// than time, because a node that was paused has yet to read the heartbeats of that period.
+    /// <paramref name="isExcused"/> is true while the resource is not monitored, and the count then starts again.
     /// </summary>
     public bool RecordHeartbeatCheck(NoReportDue timer, bool isExcused, Effects effects)
     {
         Invariant.That(resource.Watch.TakesReports);
         effects.After(CheckInterval, timer);
+        // The failure was already reported by an earlier check.
         if (IsSilentFor(resource.Watch.HeartbeatTimeout)) return false;
         _silentChecks = isExcused || IsInGrace ? 0 : _silentChecks + 1;
         return IsSilentFor(resource.Watch.HeartbeatTimeout);

@@ -54,8 +54,10 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             if (snapshot.Findings.Any(each => each.IsOfKind(Unfencing.FencedFinding))) return null;
             if (Details.IsCoordinator) return Details.IsStable;
             if (Details is not { IsQuorate: true, View: { } view }) return null;
-            // A busy coordinator was detected above. If its facts are missing, all resources must be running.
-            return FindMemberFacts(view.Coordinator) is not null || Resources.AreAllRunning ? true : null;
+            // This node is not the coordinator. If the coordinator has sent its facts, the check above has shown that
+            // it is not busy. Without them, the cluster is known to be stable only if all resources are running.
+            var hasCoordinatorFacts = FindMemberFacts(view.Coordinator) is not null;
+            return hasCoordinatorFacts || Resources.AreAllRunning ? true : null;
         }
     }
 
@@ -87,9 +89,9 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public bool? IsFenced(NodeId node) => GetNodeSummary(node) switch
     {
         _ when snapshot.Facts.Fenced.Contains(node) => true,
-        // The node is offline and has been fenced at some time. For a snapshot of an earlier release, that history is
-        // the only evidence. A later release would have listed the node as fenced, so the node has left by itself,
-        // either before or after that fencing.
+        // The node is offline and has been fenced at some time. A snapshot without findings comes from an earlier
+        // release, and that history is its only evidence, so the answer is yes. A later release would have listed the
+        // node as fenced. As it has not, the node has left by itself, either before or after that fencing.
         { Condition: NodeCondition.Offline } when Details.View is not null && FindLastFencing(node) is not null =>
             snapshot.Facts.HasFindings ? null : true,
         // The node has rejoined, and no device has unfenced it yet.
@@ -109,8 +111,14 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         ];
         if (storageDevices is []) return true;
         if (!summary.IsMember)
-            return IsFenced(node) == true && storageDevices.Contains(FindLastFencing(node)?.Device) ? false : null;
-        // A member that knows of its fencing asks to be unfenced, and learns the result only later.
+        {
+            var isFencedByStorageDevice =
+                IsFenced(node) == true && storageDevices.Contains(FindLastFencing(node)?.Device);
+            return isFencedByStorageDevice ? false : null;
+        }
+
+        // A member that knows of its fencing asks to be unfenced, and learns the result only later. So the answer is
+        // yes only if the member has sent its facts, and none of its findings casts doubt on its storage.
         return FindMemberFacts(node) is not null && !snapshot.MayLackStorage(summary) ? true : null;
     }
 
@@ -136,6 +144,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         number ??=
             FindMemberFacts(node)?.Gauges.Where(each => (each.Component, each.Key) == (gauge.Component, gauge.Key))
                 .Sum(each => each.Number);
+        // The comparison is false for null, so an unknown value stays null, and so does one that is too large.
         return number <= int.MaxValue ? (int)number : null;
     }
 

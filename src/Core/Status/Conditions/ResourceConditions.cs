@@ -11,8 +11,9 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// <summary>
     /// Whether every member has reported, each resource runs, and no instance has failed or is changing.
     /// </summary>
-    public bool AreAllRunning =>
-        Nodes.All(node => node.HasReported == node.IsMember) && Resources.All(IsRunningCleanly);
+    public bool AreAllRunning => HaveAllMembersReported && Resources.All(IsRunningCleanly);
+
+    private bool HaveAllMembersReported => Nodes.All(node => node.HasReported == node.IsMember);
 
     private IReadOnlyList<NodeSummary> Nodes => snapshot.Status.Nodes;
 
@@ -30,10 +31,10 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// <summary>Whether all the resources are active on the same node, and on no other.</summary>
     public bool? AreRunning(int[] resources)
     {
-        if (resources.Any(each => GetActiveNodes([each]).Possible.IsEmpty)
-            || GetActiveNodes(resources).Certain.Count > 1)
-            return false;
-        return resources.All(each => GetActiveNodes([each]).Exact is not null) ? true : null;
+        var isAnyCertainlyStopped = resources.Any(each => GetActiveNodes([each]).Possible.IsEmpty);
+        if (isAnyCertainlyStopped || GetActiveNodes(resources).Certain.Count > 1) return false;
+        var areAllNodesKnown = resources.All(each => GetActiveNodes([each]).Exact is not null);
+        return areAllNodesKnown ? true : null;
     }
 
     /// <summary>Counts how many of the resources, or of all resources for null, are active on the node.</summary>
@@ -42,6 +43,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         var summary = Nodes.FirstOrDefault(each => each.Number == node.Index);
         var selected = resources?.Select(each => Resources[each]) ?? Resources;
         bool?[] answers = [.. selected.Select(resource => IsActive(resource, summary))];
+        // The lower bound counts the certain answers, and the upper bound the unknown ones too.
         return new(answers.Count(each => each == true), answers.Count(each => each != false));
     }
 
@@ -49,7 +51,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     public CountBounds GetFailCount(int[] resources)
     {
         var reported = resources.Sum(each => Resources[each].Instances.Sum(instance => instance.FailCount));
-        var isComplete = Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember);
+        var isComplete = Nodes.Any(node => node.IsMember) && HaveAllMembersReported;
         return isComplete ? CountBounds.FromCount(reported) : CountBounds.AtLeast(reported);
     }
 
@@ -60,6 +62,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     {
         if (FindInstance(resource, node) is { } instance) return DoubtIfStorageLost(instance.IsActive, node);
         if (IsFullyReported(node)) return false;
+        // Only an anonymous clone may run on several nodes at once.
         var runsOnlyOnce = resource.InClone is not { IsUnique: false };
         return runsOnlyOnce && HasFailedOverFrom(resource, node) ? false : null;
     }
@@ -72,7 +75,8 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         if (FindInstance(resource, node) is { } instance)
         {
             if (instance.State == ResourceState.Promoted) return DoubtIfStorageLost(isActive: true, node);
-            return instance.State == ResourceState.Started || instance.IsActive == false ? false : null;
+            var isCertainlyNotPromoted = instance.State == ResourceState.Started || instance.IsActive == false;
+            return isCertainlyNotPromoted ? false : null;
         }
         var maxPromoted = snapshot.Facts.Targets.FirstOrDefault(each => each.Group == resource.Group)?.Promoted ?? 1;
         return IsFullyReported(node) || (maxPromoted <= 1 && HasFailedOverFrom(resource, node)) ? false : null;
@@ -93,6 +97,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         if (node.Name == snapshot.Details.Node) return true;
         if (node.IsMember) return node.HasReported;
         if (node.IsUnclean) return snapshot is { Facts.IsFencingDisabled: true, Details.IsQuorate: true };
+        // The node is absent but not unclean. That proves that it is off only if the answering node has a view.
         return snapshot.Details.View is not null;
     }
 

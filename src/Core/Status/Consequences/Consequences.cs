@@ -28,6 +28,7 @@ internal static class Consequences
         var stopsAllNodes = (after.Members | run.Restarted | run.Fenced).IsEmpty;
         if (!run.KeepsQuorum && !stopsAllNodes) yield return DescribeLostQuorum(cluster);
         if (!run.Fenced.IsEmpty) yield return DescribeFencing(run.Fenced, cluster);
+        // A node that was told to leave, or was newly locked, but is still a member at the end of the dry run.
         var unableToLeave = (after.Leaving | (after.Locked - run.Before.Locked)) & after.Members;
         if (!unableToLeave.IsEmpty) yield return DescribeUnableToLeave(unableToLeave, cluster);
         foreach (var each in DescribeDetachedDlm(run)) yield return each;
@@ -53,6 +54,7 @@ internal static class Consequences
                 $"lack a resource of the ticket {idleTickets}, and may hand that over",
                 IsHarmful: true);
 
+        // Without quorum, the clients of all members are interrupted.
         var departedNodes = run.Before.Members - (run.KeepsQuorum ? after.Members : NodeSet.Empty);
         if (!departedNodes.IsEmpty)
             yield return DescribeClientsInterrupted(departedNodes, cluster, describeClientHoldings(departedNodes));
@@ -65,6 +67,7 @@ internal static class Consequences
     public static IEnumerable<Consequence> DescribeClusterStop(DryRun run)
     {
         var cluster = run.Before.Configuration;
+        // A failed stop blocks the whole command, so no other consequence applies.
         var stuck = run.FailedStops.Select(each => $"{each.Id} on {cluster.NameOf(each.Node)}").ToList();
         if (stuck.Count > 0)
         {
@@ -158,6 +161,7 @@ internal static class Consequences
     {
         var (ticket, state, holder, _) = status;
         var isAlreadyInState = state == (isGrant ? TicketStatus.Granted : TicketStatus.Revoked);
+        // The text is null if the command needs no remark. The arms that begin with "(_," are for a revocation.
         var text = (isGrant, state) switch
         {
             _ when isAlreadyInState => null,
@@ -183,7 +187,8 @@ internal static class Consequences
     }
 
     /// <summary>
-    /// Returns the resources that should run, but lose their last instance in the role that <c>nodesOf</c> selects.
+    /// Returns the resources that should run, but lose their last instance in a role. <paramref name="getRoleNodes"/>
+    /// returns the nodes on which a resource has that role.
     /// </summary>
     private static List<string> FindResourcesLosingRole(DryRun run, Func<ResourceTable, int, NodeSet> getRoleNodes) =>
     [

@@ -17,10 +17,12 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     {
         get
         {
+            // A check changes nothing, and Reported only acknowledges the outcome of a restore.
             if (IsDryRun || Order.IsCheckOnly || Order.Reported != 0) return null;
             var printableName = string.Concat(Order.Resource.Where(character => !char.IsControl(character)));
             var detail = Order.Goal switch
             {
+                // A restore names its target, and a goal with a server location, such as an upgrade, its version.
                 { Task: DatabaseTask.Restore, UndoesRestore: false } goal => $" {goal.FormatRestoreTarget()}",
                 { Place: { } place } => $" {place.Version}",
                 _ => "",
@@ -35,7 +37,10 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     /// </summary>
     internal ProgramCommand? CreateCommand(ClusterConfiguration cluster)
     {
-        if (IsDryRun || CheckOrder(cluster) is not ({ Next: { } next }, var revision)) return null;
+        if (IsDryRun) return null;
+        var (verdict, revision) = CheckOrder(cluster);
+        // Next is the record that begins or cancels the procedure.
+        if (verdict?.Next is not { } next) return null;
         var key = DatabaseKeys.GetRecordKey(Order.Resource);
         var command = new StateCommand([new(key, revision)], [new(StateActionKind.Set, key, next.ToText())]);
         return new ProgramCommand(command, Call, Timeout);
@@ -47,6 +52,7 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
         if (FindDatabase(cluster) is null)
             return Previewed.CreateRefusal(
                 $"there is no database '{Order.Resource}' with the agent {DatabaseSettings.Agent}");
+        // Null steps tell the client that this node cannot plan.
         if (CheckOrder(cluster).Verdict is not { } verdict) return Previewed.CreateParts(steps: null);
         if (verdict.Refusal != "")
             return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = verdict.Refusal }];
@@ -69,7 +75,7 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
         if ((Manager as IPlanningManager)?.View.Current?.Level < requiredLevel)
             return (DatabaseCommandResult.Refused(OperatorCommandForwarder.TooNewMessage), 0);
         var copies = DatabaseCopies.Create(resource, situation, node => situation.Table[node, resource.Index].State);
-        return (new DatabaseCommandValidator(situation, Manager.Decisions, copies, Order).Validate(),
-            copies.State.Revision);
+        var verdict = new DatabaseCommandValidator(situation, Manager.Decisions, copies, Order).Validate();
+        return (verdict, copies.State.Revision);
     }
 }

@@ -36,13 +36,15 @@ public abstract record PreviewRequest : HostedRequest
     /// after it. A null change means that this node cannot plan.
     /// </summary>
     private protected Previewed[] BuildAnswer(
-        ForeseenChange? change, ClusterConfiguration current, ClusterConfiguration next, bool changesNothing = false) =>
-        Previewed.CreateParts(
-            change?.Before.Select(step => PreviewStep.Of(step, current))
-                .Concat(change.Run?.Steps ?? change.After.Select(step => PreviewStep.Of(step, next))),
-            (change?.Run is { } run ? Consequences.DescribeCommand(run, DescribeClientHoldings) : [])
-                .Concat(Consequences.DescribeFencingArming(current, next)),
-            changesNothing);
+        ForeseenChange? change, ClusterConfiguration current, ClusterConfiguration next, bool changesNothing = false)
+    {
+        // A change without a dry run has only steps, and no consequences for services or clients.
+        var steps = change?.Before.Select(step => PreviewStep.Of(step, current))
+            .Concat(change.Run?.Steps ?? change.After.Select(step => PreviewStep.Of(step, next)));
+        var runConsequences = change?.Run is { } run ? Consequences.DescribeCommand(run, DescribeClientHoldings) : [];
+        var consequences = runConsequences.Concat(Consequences.DescribeFencingArming(current, next));
+        return Previewed.CreateParts(steps, consequences, changesNothing);
+    }
 
     /// <summary>
     /// Describes what the clients on these nodes hold. Every node knows all holders and process groups, but only its
@@ -74,6 +76,7 @@ internal sealed partial record PreviewStop : PreviewRequest
         if (Manager is not IPlanningManager { View.Current: not null, Overview: { HasAllReports: true } overview })
             return Previewed.CreateParts(steps: null);
         var run = DryRun.SimulateClusterStop(overview.CurrentSituation ?? overview.PartialSituation);
+        // If a stop has failed, the command would wait, so none of its steps are shown.
         var steps = (run.FailedStops.Any() ? [] : run.Steps).Concat(run.LeftRunning);
         return Previewed.CreateParts(steps, Consequences.DescribeClusterStop(run), changesNothing: false);
     }
@@ -88,6 +91,7 @@ public sealed partial record PreviewCommand(
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
         var kind = OperatorActionKind.Of(Action);
+        // An empty node name means this node.
         if ((Node == "" ? Host.Stack.Context.Self : cluster.FindNode(Node)) is not { } node)
             return Previewed.CreateRefusal($"there is no node '{Node}'");
         var subjects = ResolveSubjects(kind, cluster);
@@ -157,6 +161,7 @@ public sealed partial record PreviewCommand(
         // An action without a Change function leaves the operators' decisions as they are.
         if (kind.Change is null) return Action == OperatorAction.Leave && !situation.Members.Contains(node);
         var after = before.After(before.Epoch, Action, node, subject);
+        // Drop the decisions that the configuration makes redundant, so that they do not count as a change.
         return (after.PruneOrNull(situation.Configuration) ?? after).HasSameDecisionsAs(before, subject);
     }
 }
@@ -170,8 +175,10 @@ public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) 
     {
         if (cluster.FindNode(Node) is not { } lost || lost == Host.Stack.Context.Self)
             return Previewed.CreateRefusal($"there is no other node '{Node}'");
-        if (CurrentSituation is { } situation) return BuildAnswer(
-            DryRun.SimulateFencing(situation, lost), changesNothing: situation.KnownOff.Contains(lost));
+        if (CurrentSituation is { } situation)
+            return BuildAnswer(
+                DryRun.SimulateFencing(situation, lost), changesNothing: situation.KnownOff.Contains(lost));
+        // A manager from a plug-in may still provide the steps, though not their consequences.
         return Previewed.CreateParts(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)));
     }
 }
@@ -187,6 +194,7 @@ public sealed partial record PreviewAttribute(
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
         if (AttributeName.Of(Key) is not { } name) return Previewed.CreateRefusal($"'{Key}' is no key of an attribute");
+        // The owner in a key is the id of a ticket, or else the name of a node.
         if (name == AttributeName.Ticket(name.Owner)) return PreviewTicket(name.Owner, cluster);
         if (cluster.FindNode(name.Owner) is null) return Previewed.CreateRefusal("there is no such node");
         var current = Host.Stack.Of<IAttributes>().All;
@@ -202,7 +210,8 @@ public sealed partial record PreviewAttribute(
     {
         var changesNothing = ChangesNothing(AttributeName.Ticket(ticket));
         var isArbitrated = cluster.FindArbitratedTicket(ticket) is not null;
-        // A stored ticket may still be revoked when no constraint names it.
+        // A ticket that is not arbitrated must be named by a constraint. The exception is the revocation of a ticket
+        // that is still stored, which remains possible after its constraints were removed.
         var needsConstraint = !isArbitrated && (changesNothing || Value is not null);
         if (needsConstraint && cluster.Tickets.All(each => each.Ticket != ticket))
             return Previewed.CreateRefusal($"no constraint of the cluster names the ticket '{ticket}'");
@@ -233,6 +242,7 @@ public sealed partial record PreviewAttribute(
                 changesNothing);
         }
 
+        // A manager from a plug-in may still provide the steps, though not their consequences.
         if (Manager.Foresee(ticket, next) is not var (fenced, steps)) return Previewed.CreateParts(steps: null);
         var fencing = fenced.Select(node => new PreviewStep(PreviewStep.Fence, Resource: "", cluster.NameOf(node)));
         return Previewed.CreateParts(fencing.Concat(steps.Select(step => PreviewStep.Of(step, cluster))));

@@ -138,12 +138,16 @@ internal sealed class HealthVerdict
     /// Replaces the remedy of a maintenance finding while the whole cluster is in maintenance mode, because no command
     /// for a single node or resource ends that mode.
     /// </summary>
-    private HealthFinding AdjustForMaintenanceMode(HealthFinding healthFinding) =>
-        _facts.EndOfMaintenance != "" && (healthFinding.Finding.IsOfKind(NodeMaintenance)
-            || healthFinding.Finding.IsOfKind(ResourceHealthEvaluator.Unmanaged))
-            ? healthFinding with { Finding =
-                healthFinding.Finding with { Remedy = $"after the work run: {_facts.EndOfMaintenance}" } }
-            : healthFinding;
+    private HealthFinding AdjustForMaintenanceMode(HealthFinding healthFinding)
+    {
+        // EndOfMaintenance is the command that ends maintenance mode, and is empty outside that mode.
+        if (_facts.EndOfMaintenance == "") return healthFinding;
+        var finding = healthFinding.Finding;
+        if (!finding.IsOfKind(NodeMaintenance) && !finding.IsOfKind(ResourceHealthEvaluator.Unmanaged))
+            return healthFinding;
+        var withRemedy = finding with { Remedy = $"after the work run: {_facts.EndOfMaintenance}" };
+        return healthFinding with { Finding = withRemedy };
+    }
 
     private IEnumerable<HealthFinding> CheckNodes()
     {
@@ -218,6 +222,7 @@ internal sealed class HealthVerdict
                 yield return new(
                     ArchiveFailing.About(database.Id) with { Node = copy.Node },
                     $"WAL files that wait: {copy.Facts?.Unarchived}");
+            // Levels are ordered by severity, so this selects the copies that are worse than ok.
             foreach (var copy in database.Copies.Where(each => LevelOf(each) > HealthLevel.Ok))
             {
                 var finding = copy.Phase is CopyPhase.Running or CopyPhase.Streaming
@@ -237,6 +242,7 @@ internal sealed class HealthVerdict
 
     private IEnumerable<HealthFinding> CheckFencing()
     {
+        // IsUsable is null, rather than false, while the device's health is unknown.
         foreach (var device in _details.Devices.Where(each => each.IsUsable == false))
             yield return new(DeviceFailing.About(device.Id));
         if (_facts.IsFencingDisabled && _status is { Nodes.Count: > 1, Resources.Count: > 0 })

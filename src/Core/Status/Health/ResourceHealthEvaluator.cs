@@ -10,6 +10,10 @@ internal sealed record ResourceVerdict(ResourceSummary Resource, HealthLevel Lev
 }
 
 /// <summary>Judges the health of each resource by comparing what runs with what should run.</summary>
+/// <remarks>
+/// A target says how many instances of a group should run and be promoted, and whether a missing ticket prevents that.
+/// Only clones and groups that lack a ticket have one; for any other resource the target is null.
+/// </remarks>
 internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts facts)
 {
     // Each kind of finding has a code, a text and a remedy. The Of method fills in its placeholders.
@@ -89,6 +93,7 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
             return CreateFault(resource, StopFailed.Of(resource.Id), "stop failed");
         if (!isRunning && HasInstanceIn(resource, ResourceState.Failed))
             return CreateFault(resource, Down.Of(resource.Id), "failed");
+        // An instance is a struct, so a null node means that none was found.
         if (resource.Instances.FirstOrDefault(each => IsInTransit(each.State)) is { Node: not null } busy)
             return EvaluateBusy(resource, target, busy.State);
         return isRunning
@@ -112,8 +117,9 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     /// </summary>
     private ResourceVerdict EvaluateBusy(ResourceSummary resource, ServiceTarget? target, ResourceState state)
     {
-        var shouldRun = target is not ({ Instances: 0 } or { ToStart: not TicketLack.None });
-        if (shouldRun && FindPrimaryFault(resource, target) is { Level: HealthLevel.Critical } missing) return missing;
+        var shouldStayStopped = target is { Instances: 0 } or { ToStart: not TicketLack.None };
+        if (!shouldStayStopped && FindPrimaryFault(resource, target) is { Level: HealthLevel.Critical } missing)
+            return missing;
         return CreateFault(resource, Busy.Of(state.ToString().ToLowerInvariant(), resource.Id));
     }
 
@@ -136,8 +142,11 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     private ResourceVerdict? FindRoleFault(ResourceSummary resource, ServiceTarget? target)
     {
         // The status of release 0.1.0 names neither agents nor clones, so a clone would look multiply active there.
+        // Without a target, the limit is therefore known only for a resource that has an agent and is in no clone.
         var hasKnownLimit = target is not null || resource is { InClone: null, Agent: not "" };
-        if (hasKnownLimit && resource.CompetingInstances.Count() > Math.Max(1, target?.Promoted ?? 1))
+        // The competing instances are the promoted ones of an anonymous clone, and otherwise the running ones.
+        var limit = Math.Max(1, target?.Promoted ?? 1);
+        if (hasKnownLimit && resource.CompetingInstances.Count() > limit)
             return CreateFault(resource, MultiplyActive.Of(resource.Id));
         return FindPrimaryFault(resource, target);
     }
@@ -175,7 +184,7 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
             return Unmanaged.Of(resource.Group);
         if (resource.IsDisabled) return NotStopped.Of(resource.Id);
         if (target is { ToStart: not TicketLack.None }) return NoTicket.Of(resource.Id);
-        if (_areReportsComplete && runningCount < target?.Instances)
+        if (_areReportsComplete && target is not null && runningCount < target.Instances)
             return TooFewInstances.Of($"{runningCount}", $"{target.Instances}", resource.Id);
         return null;
     }

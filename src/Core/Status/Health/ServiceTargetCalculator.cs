@@ -9,7 +9,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
 {
-    // By group: whether a missing ticket keeps it from starting, and from being promoted.
+    // By group: whether a missing ticket keeps it from starting, and from being promoted. These are called its marks.
+    // They are ordered: None, then Elsewhere (another site has the ticket), then NotGranted. The highest one counts.
     private readonly TicketLack[] _startMarks = new TicketLack[cluster.Groups.Count];
     private readonly TicketLack[] _promotionMarks = new TicketLack[cluster.Groups.Count];
 
@@ -19,6 +20,7 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
     public static IEnumerable<string> ListDisabledIds(ResourceGroup group, OperatorState decisions)
     {
         var members = group.Members.Where(each => !decisions.IsWanted(each)).Select(each => each.Id);
+        // An operator's decision, if there is one, overrides the configuration.
         var isGroupEnabled = decisions.WordOn(group.Id).IsWanted ?? group.Started;
         return isGroupEnabled ? members : members.Prepend(group.Id).Distinct();
     }
@@ -52,6 +54,7 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
                     and { ThenAction: "start" or "promote" })
                     hasChanged |= RaiseMark(
                         constraint.Then, constraint.ThenAction == "promote",
+                        // Any one of several first resources is enough, so the lowest of their marks counts.
                         constraint.Firsts.Min(first => GetMark(first, constraint.FirstAction == "promote")));
         }
     }
@@ -70,6 +73,7 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
 
     private ServiceTarget CreateTarget(ResourceGroup group, ClusterSchedule? schedule)
     {
+        // Count the nodes that neither the configuration, nor a colocation or a rule forbids.
         var allowed = cluster.AllNodes.Where(node => schedule?.GetBanReasonIfAvailable(group, node)
             is not ({ IsConfigured: true } or { Kind: ReasonKind.Colocation or ReasonKind.Rule }));
         var instances = Math.Min(group.CloneOptions?.Max ?? 1, Math.Max(1, allowed.Count));
@@ -83,10 +87,12 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
         arbitrated.FirstOrDefault(each => each.Ticket == ticket)?.State switch
         {
             TicketStatus.Elsewhere => TicketLack.Elsewhere,
+            // Null means that the ticket is not arbitrated, so only an operator can grant it.
             null or TicketStatus.Revoked or TicketStatus.Releasing => TicketLack.NotGranted,
             _ => TicketLack.None,
         };
 
+    /// <summary>Returns the mark of the group that contains the resource; <c>None</c> for an unknown id.</summary>
     private TicketLack GetMark(string id, bool isPromoted) =>
         (isPromoted ? _promotionMarks : _startMarks).ElementAtOrDefault(cluster.FindGroupWith(id));
 

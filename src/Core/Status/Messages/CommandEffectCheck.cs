@@ -15,7 +15,10 @@ internal sealed class CommandEffectCheck
 {
     private readonly StatusTold _status;
     private readonly OperatorAction _action;
+
+    // The node that the command names, or else the node that answered.
     private readonly NodeSummary _node;
+
     private readonly ResourceSummary[] _affectedResources;
 
     public CommandEffectCheck(StatusTold status, OrderGiven command)
@@ -41,7 +44,8 @@ internal sealed class CommandEffectCheck
         UnchangedStateReason is null && StillActiveReason is null && !IsStartBlocked && !IsStopBlocked;
 
     /// <summary>
-    /// Describes what is not as the command intended, or is null. May be set even if <c>IsReached</c> is true.
+    /// Describes what is not as the command intended, or is null. May be set even if <see cref="HasTakenEffect"/> is
+    /// true.
     /// </summary>
     public string? Shortfall => _action == OperatorAction.Lock
         ? Obstacle ?? UnchangedStateReason ?? StillActiveReason
@@ -85,7 +89,7 @@ internal sealed class CommandEffectCheck
     private string? StillActiveReason =>
         (from resource in _affectedResources
          from instance in resource.Instances
-         where instance.IsActive != false
+         where instance.IsActive != false // Null means that it may be active.
          where _action == OperatorAction.Disable
             || (_action is OperatorAction.Standby or OperatorAction.Lock or OperatorAction.Ban
                 && instance.Node == _node.Name)

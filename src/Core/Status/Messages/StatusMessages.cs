@@ -160,6 +160,7 @@ public sealed partial record ResourceSummary(
     /// <summary>Whether the id is its own, or that of its group, unique clone or bundle.</summary>
     public bool IsPartOf(string id) =>
         id == Id || id == Group
+            // A unique clone's id has the suffix "-clone", which the caller may leave out.
             || (InClone is { IsUnique: true, Id: var cloneId } && (cloneId == id || cloneId == $"{id}-clone"));
 
     /// <summary>Whether that node reports any state but stopped.</summary>

@@ -61,8 +61,8 @@ internal sealed class Waits(
         {
             if (recoveryNodes.IsEmpty) return [];
             if (recoveryNodes.Contains(self)) return [RecoveryAdvice];
-            return [RecoveryAdvice with { Condition =
-                $"on {cluster.NameOf(recoveryNodes.Lowest)}, {RecoveryAdvice.Condition}" }];
+            var condition = $"on {cluster.NameOf(recoveryNodes.Lowest)}, {RecoveryAdvice.Condition}";
+            return [RecoveryAdvice with { Condition = condition }];
         }
     }
 
@@ -77,9 +77,11 @@ internal sealed class Waits(
     public AdvisedWait DescribeQuorumWait(NodeSet knownOff, bool waitsForAll)
     {
         var hasVotes = default(QuorumForecast).WouldHaveQuorum(cluster, members);
-        Advice[] alternatives = waitsForAll && hasVotes && !(AbsentNodes - knownOff).IsEmpty
-            ? (AbsentNodes - knownOff).Select(AdviseConfirmWithLoss)
+        var unconfirmed = AbsentNodes - knownOff;
+        Advice[] alternatives = waitsForAll && hasVotes && !unconfirmed.IsEmpty
+            ? unconfirmed.Select(AdviseConfirmWithLoss)
             : AcceptedRecoveryAdvice;
+        // Do not ask for the nodes that a recovery has given up, unless no other node is absent.
         var needed = givenUp.Contains(AbsentNodes) ? AbsentNodes : AbsentNodes - givenUp;
         // Use at most half of the list, so that there is room for the other remedies.
         var starts = needed.Select(AdviseStart).Take(WaitSummary.MaxRemedies / 2);
@@ -100,7 +102,8 @@ internal sealed class Waits(
             // The cluster-wide wait already covers all resources that a lost node blocks.
             if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
                 && _unclean.Contains(obstacle.Nodes)) continue;
-            // Detached nodes that are spared from fencing may still run the primary, unless they had stopped the group.
+            // A promotable clone lacks its primary if no member has one, and every detached node that is spared from
+            // fencing is known to have stopped the group. Any other detached node may still run the primary.
             var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
                 && situation.HomesOf(group).IsEmpty
                 && situation.Detached.GetNodesWithAllStopped(group.Members).Contains(fencing.Spared);
@@ -147,9 +150,11 @@ internal sealed class Waits(
         var id = obstacle.Resource >= 0 ? cluster.Resources[obstacle.Resource].Id : group.Id;
         var nodeNames = FormatNames(obstacle.Nodes);
         var refresh = AdviseCommand(OperatorAction.Refresh, id);
+        // For a resource that runs twice: all of its nodes but the first.
         var surplus = obstacle.Nodes.IsEmpty ? NodeSet.Empty : obstacle.Nodes - obstacle.Nodes.Lowest;
         return obstacle.Kind switch
         {
+            // Without an obstacle, the group deviates only from an operator's move.
             ObstacleKind.None =>
                 [AdviseCommand(OperatorAction.Unmove, group.Id) with { Condition = "to cancel the move" }],
             ObstacleKind.WaitsForFencing => ListFencingRemedies(obstacle.Nodes),
@@ -196,6 +201,7 @@ internal sealed class Waits(
     {
         if (DatabaseCopies.Create(group, situation) is not { } copies) return null;
         if (FindProcedureWait(group, situation, copies) is { } procedure) return procedure;
+        // The election obstacle is null if the database can elect a primary by itself.
         if (new ForcedPromotion(cluster, copies) is not { ElectionObstacle: { } why } forced) return null;
         // An agent that runs without its data may just be looking in the wrong place, and a forced promotion would
         // discard that data.
@@ -227,6 +233,7 @@ internal sealed class Waits(
     /// </summary>
     private AdvisedWait? FindProcedureWait(ResourceGroup group, Situation situation, DatabaseCopies copies)
     {
+        // The undoing of an upgrade was cancelled after it had set the old version's parameters.
         if (copies.UndoneInPart is { } upgraded)
             return CreateWait(
                 group.Id, $"its data is of version {upgraded.Version}, and its parameters are not",
@@ -243,7 +250,7 @@ internal sealed class Waits(
         if (copies.StrandedDataPlace is { Version: var version })
             return CreateWait(group.Id, $"its data is of version {version}, and its parameters are not", [endAdvice]);
 
-        // Concerns is true for a copy that runs the version which the procedure aims at.
+        // AppliesTo is true for a copy that runs the version which the procedure aims at.
         var isReadyOnGoalVersion = procedure.Stage == DatabaseStage.Ready
             && !copies.RunningNodes.Where(node => procedure.AppliesTo(copies.GetReportedCopy(node))).IsEmpty;
         if (!procedure.HoldsElections && !isReadyOnGoalVersion) return null;
@@ -255,12 +262,13 @@ internal sealed class Waits(
         // Advise ending the procedure only if it has failed, has no node to wait for, or needs a node that is absent or
         // runs another version.
         var isStuck = procedure.Failure != "" || !absent.IsEmpty || needed.IsEmpty
-            || !(needed & copies.RunningNodes)
-                .Where(node => !procedure.AppliesTo(copies.GetReportedCopy(node))).IsEmpty;
+            || !(needed & copies.RunningNodes).Where(RunsOtherVersion).IsEmpty;
         return CreateWait(
             group.Id, $"{summary.Name}: {summary.Activity}",
             absent.Select(node => ListNodeRemedies(group, node, situation)).SelectMany(each => each)
                 .Concat(isStuck ? [endAdvice] : []));
+
+        bool RunsOtherVersion(NodeId node) => !procedure.AppliesTo(copies.GetReportedCopy(node));
     }
 
     /// <summary>Lists the remedies for a promotable group of which no instance may be promoted.</summary>
@@ -292,10 +300,12 @@ internal sealed class Waits(
         for (var i = 0; i < groups.Count && i < WaitSummary.MaxRemedies; i++)
         {
             var current = groups[i];
-            foreach (var id in i > 0 ? ServiceTargetCalculator.ListDisabledIds(current, decisions) : [])
+            var isDependency = i > 0;
+            foreach (var id in isDependency ? ServiceTargetCalculator.ListDisabledIds(current, decisions) : [])
                 yield return AdviseCommand(OperatorAction.Enable, id);
-            if (i > 0 && !situation.IsManaged[current.Index]) yield return AdviseManage(current);
+            if (isDependency && !situation.IsManaged[current.Index]) yield return AdviseManage(current);
             if (situation.FindMissingTicket(current) is { } ticket) yield return AdviseGrant(ticket);
+            // No command helps on a node that the configuration itself forbids.
             foreach (var node in cluster.AllNodes)
                 if (!plan.Explanations.Schedule.GetBanReasonIfAvailable(current, node).IsConfigured)
                     foreach (var remedy in ListNodeRemedies(current, node, situation))

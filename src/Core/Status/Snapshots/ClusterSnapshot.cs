@@ -37,11 +37,15 @@ internal sealed class ClusterSnapshot(StatusTold status, HealthFacts facts)
     /// Whether the node is fenced from its storage, or has not proved its access since it may have been. A device that
     /// has yet to answer may have acted already.
     /// </summary>
-    public bool MayLackStorage(NodeSummary node) =>
-        Findings.Any(finding => finding.IsOfKind(NodeAdmission.PendingFencingFinding)
-            ? finding.Subject == node.Name
-            : finding.Node == node.Name
-                && (finding.IsOfKind(Unfencing.FencedFinding) || finding.IsOfKind(Unfencing.MayBeFencedFinding)));
+    public bool MayLackStorage(NodeSummary node) => Findings.Any(finding => PutsStorageInDoubt(finding, node));
+
+    private static bool PutsStorageInDoubt(Finding finding, NodeSummary node)
+    {
+        // A pending fencing names its target as the subject. The other two findings are reported by the node itself.
+        if (finding.IsOfKind(NodeAdmission.PendingFencingFinding)) return finding.Subject == node.Name;
+        return finding.Node == node.Name
+            && (finding.IsOfKind(Unfencing.FencedFinding) || finding.IsOfKind(Unfencing.MayBeFencedFinding));
+    }
 
     /// <summary>
     /// Whether the node reports a finding of this kind. Null if it is not a member, or its findings have not arrived in

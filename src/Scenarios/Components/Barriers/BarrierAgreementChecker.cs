@@ -7,10 +7,16 @@ namespace Ocf.Scenarios;
 /// Checks S11: a generation of a barrier ends in the same way for all its parties, and no party passes before all have
 /// entered. A client never enters twice with the same text, so the text identifies an arrival.
 /// </summary>
+/// <remarks>
+/// A party is a client of the barrier. A generation is one use of the barrier, from the first arrival to its outcome.
+/// Each check returns a description of a violation, or null.
+/// </remarks>
 internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientChecker<BarrierAgreementChecker.Party>(truth)
 {
     // The first reported outcome of each generation.
     private readonly Dictionary<(ulong Barrier, ulong Generation), BarrierTold> _outcomes = [];
+
+    // Every arrival so far.
     private readonly HashSet<(ulong Party, string Text)> _entered = [];
 
     // By arrival: the generation in which it passed, or zero if it was withdrawn.
@@ -37,11 +43,12 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
             case BarrierTold response:
                 var arrival = (client.Id, client.ArrivalText ?? "");
                 client.ArrivalText = null;
-                // Agrees records the first value for a key, and returns whether a later value equals it.
+                // MatchesFirstSeen records the first value for a key, and returns whether a later value equals it.
                 if (response.Outcome == BarrierOutcome.Withdrawn)
                     return MatchesFirstSeen(_generationByArrival, arrival, 0UL)
                         ? null
                         : "has withdrawn, and others have passed with it";
+                // The parties get equal answers except for their own id, so clear that before comparing.
                 if (!MatchesFirstSeen(_outcomes, (response.Barrier, response.Generation), response with { Party = 0 }))
                     return $"is told another end of generation {response.Generation} than other parties are";
                 if (response.Outcome == BarrierOutcome.PartyLost && client.Rules.OnLoss != PartyLoss.Break)
@@ -62,6 +69,7 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
             if (!_entered.Contains((id, text))
                 || !MatchesFirstSeen(_generationByArrival, (id, text), released.Generation))
                 return $"passes with a party on {node} that does not wait at the barrier";
+        // A barrier that shrinks releases fewer parties after a loss, so completeness cannot be demanded.
         if (rules.OnLoss == PartyLoss.Shrink) return null;
         // A party whose id is above those of all released parties may have joined after the release.
         var highestId = released.Parties.Max(party => party.Id);

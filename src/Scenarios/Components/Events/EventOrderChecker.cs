@@ -9,14 +9,24 @@ namespace Ocf.Scenarios;
 /// misses, and a cursor never moves backwards. Events of different topics arrive in the order of their ids. The checker
 /// relies on clients giving each event a unique text, and having one open request at a time.
 /// </summary>
+/// <remarks>
+/// An event's number is its position in its topic, and its id orders it among the events of all topics. A cursor is a
+/// named position in a topic, which a client advances by acknowledging events. Cluster topics have the events that the
+/// cluster itself publishes. Each check returns a description of a violation, or null.
+/// </remarks>
 internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<EventOrderChecker.User>(truth)
 {
     // The first three tables are keyed by the event's text.
     private readonly Dictionary<string, PublishEvent> _published = [];
     private readonly Dictionary<string, ulong> _numbers = [];
     private readonly Dictionary<string, ulong> _ids = [];
+
+    // The text of each event, by topic and number.
     private readonly Dictionary<(string Topic, ulong Number), string> _texts = [];
+
+    // The highest acknowledged position of each cursor.
     private readonly Dictionary<(string Topic, string Cursor), ulong> _cursors = [];
+
     private readonly ClusterTopicChecker _clusterTopics = new(truth);
 
     protected override User? CreateClientState(Message firstMessage) =>
@@ -39,6 +49,7 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
 
     protected override string? CheckMessage(User client, Message what)
     {
+        // The message is a new request of the client, or else the answer to its pending request.
         var request = client.PendingRequest;
         client.PendingRequest = what as ClientRequest;
         // A successful change returns a number: that of the published event, or the position of the cursor.
@@ -51,6 +62,7 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
         {
             case PublishEvent publish when resultNumber is { } number:
                 return RecordEventNumber(publish.Topic, number, publish.Text);
+            // Opening a cursor returns its position. The comparison is false if the request has failed.
             case UseTopic { Act: TopicAct.Open } topicRequest when resultNumber < client.AcknowledgedPosition:
                 return $"finds the cursor '{topicRequest.Cursor}' at {resultNumber} after event "
                     + $"{client.AcknowledgedPosition} was acknowledged";
@@ -60,6 +72,7 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
             case ReadEvents read when what is EventsTold response && ClusterTopicChecker.IsClusterTopic(read.Topic):
                 return _clusterTopics.FindViolation(read, response);
             case ReadEvents read when what is EventsTold response:
+                // A read may cover several topics (Others). Place says which of them this answer is about.
                 var (topic, after, _) = read.Places.ElementAt(response.Place);
                 return Judge(read with { Topic = topic, After = after }, response)
                     ?? (read.Others is null ? null : CheckOrderAcrossTopics(client, response));
@@ -72,7 +85,7 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
     private string? RecordEventNumber(string topic, ulong number, string text)
     {
         if (!_published.ContainsKey(text)) return $"is told '{text}', which no client has published";
-        // Agrees records the first value for a key, and returns whether a later value equals it.
+        // MatchesFirstSeen records the first value for a key, and returns whether a later value equals it.
         if (!MatchesFirstSeen(_numbers, text, number))
             return $"is told that '{text}' is event {number}, and it is {_numbers[text]} too";
         if (!MatchesFirstSeen(_texts, (topic, number), text))

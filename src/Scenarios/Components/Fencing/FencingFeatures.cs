@@ -6,6 +6,12 @@ namespace Ocf.Scenarios;
 /// The fencing features that the swarm can add to a generated cluster. A run that gets no kind of fencing from here
 /// keeps its generated power switches.
 /// </summary>
+/// <remarks>
+/// A feature is added to one in <c>OneIn</c> of the runs for which <c>Fits</c> is true, and never together with a
+/// feature that its <c>Excludes</c> names. A late feature is added after the others. The draft is the scenario that is
+/// being generated, and a pair is a two-node cluster. The invariant S1 says that a resource is never active on two
+/// nodes, and S2 that nothing is recovered from a node that may still run it.
+/// </remarks>
 internal static class FencingFeatures
 {
     /// <summary>The names of the features that cannot work without fencing.</summary>
@@ -47,8 +53,11 @@ internal static class FencingFeatures
             Excludes = ["a pair"],
         },
         // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
-        new("mixed kinds of fencing", OneIn: 4, MixDeviceKinds) { Fits = draft =>
-            !draft.IsPair, Excludes = ["a pair"] },
+        new("mixed kinds of fencing", OneIn: 4, MixDeviceKinds)
+        {
+            Fits = draft => !draft.IsPair,
+            Excludes = ["a pair"],
+        },
         new("fencing levels", OneIn: 8, draft =>
         {
             ReplaceDevices(draft, [.. "board left right".Split().Select(id => $"id: {id}, agent: 'sim:power-switch'")]);
@@ -95,10 +104,10 @@ internal static class FencingFeatures
         // The kinds of fencing exclude each other.
         .. FencingKinds.Select(
             kind => kind with { Excludes = [.. kind.Excludes, .. FencingKinds.Select(each => each.Name)] }),
-        Feature.ForProperty("priority-fencing-delay", 12, "10s"),
-        Feature.ForProperty("fence-loop-window", 16, "0s", "10s"),
-        Feature.ForProperty("impaired-node-waits", 16, "false"),
-        Feature.ForProperty("startup-fencing", 8, "false") with
+        Feature.ForProperty("priority-fencing-delay", oneIn: 12, "10s"),
+        Feature.ForProperty("fence-loop-window", oneIn: 16, "0s", "10s"),
+        Feature.ForProperty("impaired-node-waits", oneIn: 16, "false"),
+        Feature.ForProperty("startup-fencing", oneIn: 8, "false") with
         {
             Fits = draft => draft.GetSetting("properties", "no-quorum-policy") != "ignore",
             Excludes = ["no fencing"],
@@ -199,6 +208,7 @@ internal static class FencingFeatures
             [$"fence_watchdog, timeout: {DeviceTimeout(draft)}", $"fence_poison_pill, timeout: {DeviceTimeout(draft)}"];
         var layout = draft.OneOf("fallback", "fallback", "together", draft.Nodes.Length > 1 ? "by node" : "fallback");
         var first = draft.OneOf(switchAgents);
+        // A device by which a node resets itself never shares a level with another device.
         var second = draft.OneOf([.. switchAgents.Except([first]), .. layout == "together" ? [] : selfResetAgents]);
         if (layout == "by node")
         {
@@ -226,6 +236,7 @@ internal static class FencingFeatures
         // The timeout must fit the token, so it is longer if the token is long.
         var change = $"timeout: {(draft.GetSetting("timing", "token") == "5s" ? 80 : 40)}s";
         // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
+        // "dog" and "pill" are the ids that the features above give a watchdog and a poison pill.
         if (devices.Length == 1 && !draft.IsPair && last.TextOf("id") is "dog" or "pill")
         {
             draft.Add("fencing", "id: spare, agent: 'sim:power-switch'");
