@@ -11,6 +11,11 @@ namespace Ocf.PostgreSql;
 /// replicated state, observes the local copy, publishes a report on it, and executes the step that
 /// <see cref="CopyRules"/> choose.
 /// </summary>
+/// <remarks>
+/// A "copy" is one node's instance of the database. The replicated state holds a report from each copy, and one
+/// database record, which names the primary and any restore or upgrade in progress. The resource agent's actions, such
+/// as promote, do not touch the server: they set a <see cref="KeeperGoal"/>, and wait until the rounds have reached it.
+/// </remarks>
 internal sealed class Keeper : IDisposable
 {
     /// <summary>The longest wait between two rounds.</summary>
@@ -31,7 +36,11 @@ internal sealed class Keeper : IDisposable
     private readonly Upkeep _upkeep;
     private readonly Reachability _reachability;
     private readonly ElectionStallDetector _election = new();
+
+    /// <summary>The replication login that was last written to the password file; null before the first.</summary>
     private ReplicationLogin? _login;
+
+    /// <summary>The fault of the last call of <see cref="LogFaultIfChanged"/>; empty for none.</summary>
     private string _loggedFault = "";
 
     /// <summary>Whether the cluster has this copy's report and its server has finished starting.</summary>
@@ -94,6 +103,7 @@ internal sealed class Keeper : IDisposable
 
     private void Wake() => _wakeUp.Set();
 
+    /// <summary>Runs rounds forever. An I/O error is retried, until no round has succeeded for too long.</summary>
     private void Loop()
     {
         _cluster.StartWatching();
@@ -122,12 +132,9 @@ internal sealed class Keeper : IDisposable
         // Exit if the home folder is gone: no action could reach this keeper, and the next start would run a second
         // one.
         if (Libc.IdentityOf(".") != Libc.IdentityOf(_paths.Home)) throw new ServerEnded($"{_paths.Home} was removed");
-        if (_cluster.Login is { } login && login != _login)
-        {
-            login.WriteFile(_paths);
-            _login = login;
-        }
+        SaveLoginIfChanged();
 
+        // The replicated state counts as unknown until the login is known, without which no copy can reach another.
         var state = _login is null ? null : _cluster.State;
         var members = _cluster.Membership.Members;
         if (state is not null) ApplyClusterState(state);
@@ -136,6 +143,7 @@ internal sealed class Keeper : IDisposable
         if (_reloads != previousReloads) _upkeep.IsDue = true;
         var (local, details) = Observe();
         var context = _goal.Context;
+        // The attempt is the id of the promotion that the agent has requested, or zero if it has requested none.
         var (attempt, age) = _goal.BeginRound(local.Server, _isSettled);
         var input = new CopyInput(
             context.Settings, _self, context.NodesWhere(_ => true),
@@ -147,13 +155,16 @@ internal sealed class Keeper : IDisposable
         };
         var isPublished = Publish(input);
         var step = CopyRules.Decide(_election.Observe(input));
+        // A waiting reload action ends once the cluster has a report that was made after it.
         if (isPublished) _goal.PublishedReloads = _reloads;
         // Log only after reporting, because the log may be on the disk that hangs.
         if (isPublished || state is null) LogFaultIfChanged(local.Fault);
-        // A server with nothing to replay opens either within moments, or only once it streams or is promoted.
+        // A server that has nothing to replay either accepts sessions within moments, or does so only once it streams
+        // or is promoted. So after the grace period it no longer counts as starting.
         var isStarting =
             local.Server == ServerState.Starting && (local.IsReplaying || _sinceStep.Elapsed < StartupGrace);
-        if (!_isSettled && isPublished && !isStarting && step is not CopyStep.Start)
+        var hasFinishedStarting = !isStarting && step is not CopyStep.Start;
+        if (!_isSettled && isPublished && hasFinishedStarting)
         {
             _isSettled = true;
             Wake();
@@ -166,6 +177,15 @@ internal sealed class Keeper : IDisposable
         }
 
         return PollDelay(isUrgent: isStarting || step is CopyStep.Wait { IsUrgent: true });
+    }
+
+    private void SaveLoginIfChanged()
+    {
+        if (_cluster.Login is { } login && login != _login)
+        {
+            login.WriteFile(_paths);
+            _login = login;
+        }
     }
 
     /// <summary>
@@ -184,7 +204,10 @@ internal sealed class Keeper : IDisposable
     {
         var record = state.Record;
         _copy.Procedures.Follow(record);
+        // Archiving is suspended while the archive may belong to another database, provided that this can be checked.
         _server.HoldsArchiving = record.HoldsArchiving && ArchiveOwnership.CanCheck(_goal.Context.Options);
+        // Logical slots that survive a failover must hold their consumers back until the possible successors have the
+        // WAL. The serving primary knows whether there are such slots; without its answer, any copy's report counts.
         var hasFailoverSlots = state.ServingPrimary?.Copy.Facts?.HasFailoverSlots
             ?? state.Reports.Any(each => each.Copy.Facts is { HasFailoverSlots: true });
         _server.Successors = hasFailoverSlots ? FindSuccessors(record) : null;
@@ -193,18 +216,22 @@ internal sealed class Keeper : IDisposable
     /// <summary>Returns the standbys that could take over from this node; none unless it is the primary.</summary>
     private NodeSet FindSuccessors(DatabaseRecord record)
     {
+        // These are the synchronous standbys, and the asynchronous ones that are within max_lag.
         var standbys = record.Rule.Awaited.Concat(record.Near);
         var candidates = standbys.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
-        return candidates.Where(node => record.Primary?.Node == _self && !IsNeverSync(node));
+        var isPrimary = record.Primary?.Node == _self;
+        return candidates.Where(node => isPrimary && !IsNeverSync(node));
 
         bool IsNeverSync(NodeId node) => _goal.Context.NodesWhere(_goal.Context.Settings.IsNeverSync).Contains(node);
     }
 
+    /// <summary>Observes the local copy, runs the maintenance that is due, and adds its findings to the copy.</summary>
     private (LocalCopy, CopyDetails) Observe()
     {
         var (local, details) = _copy.Observe();
         // Skip periodic maintenance while a primary's disk is stalled, because it would block this loop too.
-        if (local.Server != ServerState.Primary || details.StallDuration < MaxPollDelay)
+        var isPrimaryStalled = local.Server == ServerState.Primary && details.StallDuration >= MaxPollDelay;
+        if (!isPrimaryStalled)
             _upkeep.RunIfDue(local, _goal.Context, _login);
         local = _reachability.AddTo(local, _goal.Context);
         if (_upkeep.Facts is { } facts) _copy.MayLowerLimits = facts.LowersLimits;
@@ -225,7 +252,10 @@ internal sealed class Keeper : IDisposable
     }
 
     /// <summary>Executes the step if it can be executed now.</summary>
-    /// <returns>False if there is nothing to do now.</returns>
+    /// <returns>
+    /// True if the next round should follow at once. False if the keeper should wait: the step only began something
+    /// whose result comes later, or it must be postponed, or there is nothing to do.
+    /// </returns>
     private bool TryExecute(CopyStep step, CopyInput input)
     {
         switch (step)
@@ -236,12 +266,13 @@ internal sealed class Keeper : IDisposable
             case CopyStep.Check when input.Local.Upstream is { } node:
                 _copy.StartUpstreamCheck(ServerOn(node, input), input.Local.Position);
                 return false;
-            // Changed parameters may have changed the connection string.
+            // An attached standby that waits keeps its connection string current, as the parameters may have changed.
             case CopyStep.Wait when input is { Details.IsAttached: true, Local.Upstream: { } node }
                 && input.Nodes.Contains(node):
                 _copy.Reattach(ServerOn(node, input));
                 return false;
             case CopyStep.Wait:
+            // Postpone a start while the stopped server still archives, and a job while a failed one is backing off.
             case CopyStep.Start or CopyStep.Resume or CopyStep.Replace when _server.IsArchiving:
             case CopyStep.Rewind or CopyStep.Copy or CopyStep.Fetch when _copy.IsBackingOff:
                 return false;
@@ -321,7 +352,10 @@ internal sealed class Keeper : IDisposable
         var copyNode = Array.Find(_goal.Context.Nodes, each => each.Id == node)
             ?? throw new IOException("the node of the primary is not among the 'nodes' of this database");
         var connection = ReplicationLogin.ConnectionTo(copyNode, _goal.Context.Options, _paths);
-        var hasOwnData = input.Local.Data == CopyData.Whole && input.State?.Record.IsForeign(input.Local) != true;
+        // A complete copy of the cluster's database expects its own identifier. Any other copy is about to be replaced,
+        // and expects the identifier in the database record, or zero if the record is unknown.
+        var isOtherDatabase = input.State?.Record.IsForeign(input.Local) ?? false;
+        var hasOwnData = input.Local.Data == CopyData.Whole && !isOtherDatabase;
         var system = hasOwnData ? input.Local.System : input.State?.Record.System ?? 0;
         return new UpstreamServer(connection, system);
     }

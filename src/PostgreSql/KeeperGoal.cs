@@ -11,9 +11,18 @@ namespace Ocf.PostgreSql;
 /// Receives the resource agent's actions (start, promote, demote, reload, monitor) on the keeper's socket, and holds
 /// the goal that they set for the keeper. Each action blocks on its own thread until the keeper has reached that goal.
 /// </summary>
+/// <remarks>
+/// The goal is to be the primary while there is a promotion "attempt", and a standby otherwise. A promote action begins
+/// an attempt. The keeper reads it in <see cref="BeginRound"/>, and either makes its server the primary or calls
+/// <see cref="Decline"/>. A successful attempt lasts until the next demote action. <see cref="BeginRound"/> also wakes
+/// the blocked actions, which then test what the keeper saw in that round.
+/// </remarks>
 internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
 {
-    /// <summary>How long a start waits at most for a server that is replaying WAL, which may take hours.</summary>
+    /// <summary>
+    /// How long a start waits at most for a server that is replaying WAL, which may take hours. It also limits the wait
+    /// of a reload, and the wait for a keeper that seems hung.
+    /// </summary>
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>
@@ -23,7 +32,11 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
     private static readonly TimeSpan RoundTimeout = ManagedServer.Timeout * 1.5;
 
     private readonly object _gate = new();
-    private readonly Stopwatch _attemptAge = new(), _sinceRound = new();
+
+    /// <summary>The time since the attempt began, or since the server was promoted if that was later.</summary>
+    private readonly Stopwatch _attemptAge = new();
+
+    private readonly Stopwatch _sinceRound = new();
 
     /// <summary>The random id of the promotion that is requested or has succeeded; zero if there is none.</summary>
     private ulong _attempt;
@@ -39,7 +52,10 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
     /// <summary>The timeout of the last promotion.</summary>
     public TimeSpan PromotionTimeout { get; private set; } = TimeSpan.MaxValue;
 
-    /// <summary>Counts the changes of the parameters. Read it before <see cref="Context"/>.</summary>
+    /// <summary>
+    /// The number of reload actions so far. Read it before <see cref="Context"/>, so that the context has the
+    /// parameters of every reload that was counted.
+    /// </summary>
     public int Reloads => Volatile.Read(ref _reloads);
 
     /// <summary>The latest value of <c>Reloads</c> whose effect has been reported to the cluster.</summary>
@@ -101,7 +117,8 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
         lock (_gate)
         {
             // Ignore invalid parameters, so that a monitor that has them does not stop a working server.
-            if (new CopyContext(words[1..]) is { Self: not null, Options.AreValid: true } context) Context = context;
+            var context = new CopyContext(words[1..]);
+            if (context is { Self: not null, Options.AreValid: true }) Context = context;
             code = HandleAction(words[0], connection.Socket);
         }
 
@@ -112,7 +129,8 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
     /// <summary>Performs the action and returns its exit code. The caller holds the lock.</summary>
     private int HandleAction(string action, Socket caller)
     {
-        var seemsHung = _attempt != 0 && _lastRound.Server == ServerState.Primary && _sinceRound.Elapsed > RoundTimeout;
+        var isRunningPrimary = _attempt != 0 && _lastRound.Server == ServerState.Primary;
+        var seemsHung = isRunningPrimary && _sinceRound.Elapsed > RoundTimeout;
         // Wait briefly for a round before reporting a hang, in case the machine was only suspended.
         if (seemsHung && !System.Threading.Monitor.Wait(_gate, StartTimeout)) return KeeperProcess.HungReply;
         switch (action)
@@ -144,22 +162,31 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
     /// </summary>
     private bool TryPromote(Socket caller)
     {
-        if (_attempt == 0) _attemptAge.Restart();
+        // If an attempt is already under way or has succeeded, this action joins it.
+        var isNewAttempt = _attempt == 0;
+        if (isNewAttempt) _attemptAge.Restart();
         PromotionTimeout = Context.ActionTimeout;
-        if (_attempt == 0) _attempt = (ulong)Random.Shared.NextInt64(1, long.MaxValue);
+        if (isNewAttempt) _attempt = (ulong)Random.Shared.NextInt64(1, long.MaxValue);
         var ownAttempt = _attempt;
-        // The caller sends nothing more, so its socket becomes readable only when it is closed.
-        WaitUntil(() => _attempt != ownAttempt || HasWon() || caller.Poll(0, SelectMode.SelectRead));
+        WaitUntil(() => _attempt != ownAttempt || HasWon() || HasCallerGone());
         if (!HasWon()) Decline(ownAttempt);
-        // After a failed attempt, wait until the keeper has seen that and runs no primary.
+        // After a failed attempt, wait until the keeper has seen the failure and runs no primary. This does not wait if
+        // an attempt stands: either this one, which has won, or one that a later action has begun.
         WaitUntil(() => _attempt != 0 || !MayBePrimary);
         return _attempt == ownAttempt;
+
+        // The caller sends nothing more, so its socket becomes readable only when it is closed.
+        bool HasCallerGone() => caller.Poll(0, SelectMode.SelectRead);
 
         bool HasWon() => (_lastRound.Attempt, _lastRound.Server) == (ownAttempt, ServerState.Primary);
     }
 
+    /// <summary>
+    /// Whether the server was the primary when the last round began, or that round saw an attempt and may promote it.
+    /// </summary>
     private bool MayBePrimary => _lastRound.Attempt != 0 || _lastRound.Server == ServerState.Primary;
 
+    /// <summary>Wakes the keeper, and tests the condition after each round. Releases the lock while it waits.</summary>
     private void WaitUntil(Func<bool> isReached)
     {
         wake();

@@ -8,6 +8,13 @@ namespace Ocf.PostgreSql;
 /// Manages the database copy on this node: observes its state for <see cref="CopyRules"/>, and executes the steps that
 /// they choose. Long steps, such as a rewind or a copy, run as background jobs.
 /// </summary>
+/// <remarks>
+/// The "upstream" is the node from which a standby streams. A standby gets there in steps: <see cref="Follow"/> chooses
+/// the node, <see cref="StartUpstreamCheck"/> compares the two servers in the background, and then either
+/// <see cref="Attach"/> begins to stream or <see cref="Reject"/> records the obstacle. <see cref="StartFetch"/> or
+/// <see cref="StartRebuild"/> then removes that obstacle. A "limit" is a setting such as <c>max_connections</c>, which
+/// must be at least as high on a standby as it was on its primary.
+/// </remarks>
 /// <param name="wake">Called on any thread when there is something new to observe.</param>
 internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeId self, Action wake) : IDisposable
 {
@@ -16,37 +23,65 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(1);
 
+    /// <summary>The major version of the data; zero if it is unknown.</summary>
     private readonly int _version = ServerPaths.ReadVersionFile(paths.Home) ?? 0;
+
     private readonly WalFolder _wal = new(paths.Wal);
     private readonly OriginNote _origin = new(paths);
     private readonly Stopwatch _sinceFailure = Stopwatch.StartNew();
+
+    /// <summary>The data directory. It caches what it reads, so it is replaced when the data has changed.</summary>
     private DataFolder _data = new(paths);
 
     /// <summary>The state of the data when it was last inspected on disk.</summary>
     private LocalCopy _onDisk = LocalCopy.Empty;
 
     private StandbyRole? _standby;
+
+    /// <summary>Observes the server while it is the primary; null at all other times.</summary>
     private PrimaryRole? _primary;
+
+    /// <summary>The running or finished check of the upstream; null if there is none.</summary>
     private UpstreamCheck? _check;
 
     /// <summary>The job that replaces or repairs the data, and the one that fetches WAL for a standby.</summary>
     private RunningJob? _job, _fetch;
 
+    /// <summary>The node that this copy follows or is rebuilt from; null if there is none.</summary>
     private NodeId? _upstream;
+
+    /// <summary>Why this copy cannot follow its upstream, if it cannot.</summary>
     private FollowObstacle _obstacle;
 
     /// <summary>The end of this copy's WAL and the LSN at which it left the upstream's history, if it has.</summary>
     private (WalPosition End, ulong Fork)? _divergence;
 
+    /// <summary>How long after a failed job the next one may start; zero after a success.</summary>
     private TimeSpan _retryDelay;
-    private int _kills, _failedFetches;
+
+    /// <summary>How often the server was killed since it last streamed or was the primary.</summary>
+    private int _kills;
+
+    /// <summary>The number of fetches that have failed in a row.</summary>
+    private int _failedFetches;
+
+    /// <summary>The stage of a restore or an upgrade in which the server was last started; zero for none.</summary>
     private ulong _startRound;
 
     /// <summary>The cached value of <see cref="LocalCopy.CanResume"/>; null if it must be computed again.</summary>
     private bool? _canResume;
 
+    /// <summary>The errors of the last job or fetch and of the last upstream check; empty for none.</summary>
     private string _jobFault = "", _checkFault = "";
-    private bool _hasStreamed, _hasFailedToStream, _hasTriedBackup;
+
+    /// <summary>Whether the standby has streamed since the last <see cref="Attach"/>.</summary>
+    private bool _hasStreamed;
+
+    /// <summary>Whether an earlier attachment has ended without a stream, and there has been none since.</summary>
+    private bool _hasFailedToStream;
+
+    /// <summary>Whether a copy from a backup was made or attempted since the standby last streamed.</summary>
+    private bool _hasTriedBackup;
 
     public ProcedureWorker Procedures { get; } = new(paths, server, self, wake);
 
@@ -62,6 +97,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         if (_job is { Work.IsCompleted: true }) EndJob();
         if (_fetch is { Work.IsCompleted: true }) EndFetch();
         var (copy, details) = ObserveJobOrCopy();
+        // A standby that streams has overcome all earlier failures.
         if (copy.IsStreaming)
         {
             _jobFault = "";
@@ -73,11 +109,13 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
         if (copy.IsStreaming || _primary is not null)
         {
+            // The data now runs under the cluster, so it no longer matters where it came from.
             _kills = 0;
             _origin.Remove();
         }
 
         _checkFault = _check?.Fault ?? _checkFault;
+        // Partial data either has a part out of reach, such as a tablespace, or was left behind by an unfinished job.
         var isLeftPartial = copy is { Data: CopyData.Partial, IsIncomplete: false };
         var streamFault = _hasFailedToStream && details.IsAttached ? $"it does not stream; see {paths.Log}" : "";
         // Only the first fault is reported. If a job has left the data partial, its error explains the most.
@@ -98,6 +136,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         return (copy, _check?.AddTo(details) ?? details);
     }
 
+    /// <summary>Creates a new, empty database.</summary>
     public void Create()
     {
         _origin.Write(CopyOrigin.Created);
@@ -192,11 +231,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         Detach();
         var isWhole = _onDisk.Data == CopyData.Whole;
         var divergence = _divergence;
+        // Data of the same database that has not diverged holds nothing that the source lacks.
         var isMerelyOutdated = isWhole && divergence is null && _onDisk.System == source.System;
         if (isWhole) _data.RenewId();
         _upstream = node;
         _failedFetches = 0;
-        // If the copy has not streamed by the time of the next copy job, the backup was of no use.
+        // A copy gets one try from a backup. If it needs another rebuild before it has streamed, the backup was no use.
         _hasTriedBackup |= isFromBackup;
         _job = RunJob(kind, work =>
         {
@@ -234,6 +274,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         Detach();
         Procedures.EndCheck();
+        // Only an upgrade names the place where the database ran before.
         var kind = facts.Procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
         _job = Start(kind, work => Procedures.PlanReplacement(facts, work));
         Procedures.TrackWork(facts.Procedure.Round, _job.Work);
@@ -252,7 +293,10 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     public void Apply(SyncRule rule) => _primary?.Apply(rule);
 
-    /// <param name="end">The final position of the standby.</param>
+    /// <summary>
+    /// Promotes the standby onto the new <paramref name="timeline"/>, and verifies the result.
+    /// <paramref name="end"/> is the final end of the standby's WAL.
+    /// </summary>
     public void Promote(WalPosition end, int timeline, SyncRule rule)
     {
         server.Rule = rule;
@@ -260,7 +304,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _wal.SkipTimelines(end.Timeline, timeline);
         server.Promote();
         var history = _wal.ReadHistoryUpTo(new(_wal.NewestTimeline, ulong.MaxValue));
-        // The new timeline must have the expected number, and must contain all WAL that the standby had.
+        // The new timeline must have the expected number, and must contain all WAL that the standby had. The last but
+        // one entry of the history is the position at which the new timeline forks from its parent.
         if (history.End.Timeline != timeline || history.Ends is not [.., var fork, _] || fork.Lsn < end.Lsn)
             throw new IOException(
                 $"the server has not begun timeline {timeline} at {DatabaseCopyFormatter.FormatLsn(end.Lsn)}");
@@ -313,9 +358,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         return (copy, new CopyDetails());
     }
 
+    /// <summary>Observes the copy while its server is stopped.</summary>
     private (LocalCopy, CopyDetails) ObserveData()
     {
         _onDisk = _data.Observe();
+        // A start as a standby would empty the unlogged tables, and would keep a limit above its configured value. A
+        // cleanly stopped primary to which either applies should resume directly as the primary instead.
         if (_onDisk.Data == CopyData.Whole)
             _canResume ??=
                 _data.IsCleanlyShutDown && (_data.HasUnloggedRows || (MayLowerLimits && server.WouldRaiseLimits()));
@@ -367,6 +415,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         return new RunningJob(kind, data, Background.Run(plan(data), wake), cancellation);
     }
 
+    /// <summary>Waits for the job, if there is one, records its outcome, and inspects the data again.</summary>
     private void EndJob()
     {
         if (_job is not { } job) return;
@@ -385,8 +434,10 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
         else
         {
+            // A cancelled job is neither a success nor a failure, so a restore or an upgrade has no outcome to report.
             if (cancellation.IsCancellationRequested) Procedures.TrackWork(round: 0, work: null);
             else OnFailed(job);
+            // The marker file shows an unfinished rebuild. Stop any server that the job has left running on that data.
             if (RebuildMark.Read(paths) is not null) server.Stop(TimeSpan.Zero);
         }
 

@@ -8,6 +8,10 @@ namespace Ocf.PostgreSql;
 /// Does this node's part of a procedure (a restore or an upgrade): runs its checks in the background, plans the
 /// replacement of the data, and keeps the outcome of the latest work.
 /// </summary>
+/// <remarks>
+/// A procedure passes through the stages of <see cref="DatabaseStage"/> in order. A "round" is a number that identifies
+/// one stage of one procedure, so that the outcome of some work is never mistaken for that of another stage.
+/// </remarks>
 internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, NodeId self, Action wake) : IDisposable
 {
     /// <summary>
@@ -19,14 +23,19 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     /// <summary>The latest check or job, and the round of the procedure for which it was started.</summary>
     private (ulong Round, Task Work)? _lastWork;
 
+    /// <summary>Cancels the check; null unless a check has been started and not yet ended.</summary>
     private CancellationTokenSource? _checkCancellation;
 
     /// <summary>The text last written to the permit file; null before the first write.</summary>
     private string? _permit;
 
+    /// <summary>The latest background deletion of a restore's files. The next restore waits for it.</summary>
     private Task _cleanUp = Task.CompletedTask;
 
-    /// <summary>The restore whose files may be on the disk. An earlier keeper may have left some.</summary>
+    /// <summary>
+    /// The procedure id and the files of the restore that may have files on the disk; null if none has. The initial
+    /// value, with the id zero, stands for the files that an earlier keeper may have left, so that they are deleted.
+    /// </summary>
     private (ulong Procedure, RestorePreparation? Files)? _restore = (0, null);
 
     /// <summary>The state of the latest check or job; null if there is none.</summary>
@@ -49,6 +58,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         var isRestore = procedure.Goal.Place is null;
         _checkCancellation = new CancellationTokenSource(isRestore ? Timeout.InfiniteTimeSpan : CheckTimeout);
         var work = new DataJobSteps(paths, server, _checkCancellation.Token);
+        // The check of an upgrade runs pg_upgrade against the primary, which must let it log in to every database.
         server.IsInspected = isPrimary && procedure.Goal.Task == DatabaseTask.Upgrade;
         if (server.IsInspected) server.EnsureHbaRules();
         var restore = isRestore ? CreateRestoreJob(facts, work) : null;
@@ -76,16 +86,30 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
 
     /// <summary>
     /// Follows the procedure in the database record: cancels a check that nobody waits for, deletes files that a
-    /// restore no longer needs, and writes the permit file that allows the parameters to name the wanted version.
+    /// restore no longer needs, and updates the permit file.
     /// </summary>
     public void Follow(DatabaseRecord record)
     {
         var procedure = record.Procedure;
-        if (_checkCancellation is not null && procedure?.Round != _lastWork?.Round) EndCheck();
+        var isCheckOutdated = _checkCancellation is not null && procedure?.Round != _lastWork?.Round;
+        if (isCheckOutdated) EndCheck();
+
+        // A restore needs its files until the stage Following, in which it only waits for the standbys to stream.
         var isRestoring = procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restore?.Procedure;
         var isWorkRunning = Work is { Failure: null };
         if (_restore is not null && !isRestoring && !isWorkRunning) DiscardRestore();
-        // While an upgrade is prepared, permit its version. Otherwise permit that of the last upgrade, if any.
+        UpdatePermitFile(record);
+    }
+
+    /// <summary>
+    /// Writes the permit file, which names the major version that the resource's parameters may change to, or deletes
+    /// it if there is no such version.
+    /// </summary>
+    private void UpdatePermitFile(DatabaseRecord record)
+    {
+        var procedure = record.Procedure;
+        // While an upgrade or its undoing is prepared, permit the version that it leads to. Otherwise, if an operator
+        // has begun to undo the last upgrade, permit the upgraded version. A missing version gives an empty text.
         var permit = procedure is { Stage: DatabaseStage.Checking or DatabaseStage.Ready, IsCheckOnly: false }
             ? $"{procedure.Goal.Place?.Version}"
             : $"{record.Former?.Successor?.Version}";
@@ -97,6 +121,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
 
     public void Dispose() => EndCheck();
 
+    /// <summary>Cancels the check, if there is one, waits briefly for its end, and forgets its outcome.</summary>
     public void EndCheck()
     {
         if (_checkCancellation is null) return;

@@ -18,7 +18,11 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     private readonly Stopwatch _sinceRun = Stopwatch.StartNew();
     private readonly WalArchive _archive = new(paths);
     private readonly ArchiveOwnership _ownership = new(paths, server);
+
+    /// <summary>The state of the server at the last call of <see cref="RunIfDue"/>.</summary>
     private ServerState _lastServerState;
+
+    /// <summary>The last measurement of the disks. Unlike <see cref="Room"/>, it says at once if one is full.</summary>
     private DiskRoom _lastRoom;
 
     /// <summary>The digest of the primary's settings as of the last round, to compare this copy's with.</summary>
@@ -44,10 +48,13 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// </summary>
     public void RunIfDue(LocalCopy local, CopyContext context, ReplicationLogin? login)
     {
-        var hasStartedOrOpened = _lastServerState < ServerState.Standby && local.Server > _lastServerState;
+        // The states are ordered Down, Starting, Standby, Primary. Only the last two accept sessions.
+        var wasDownOrStarting = _lastServerState < ServerState.Standby;
+        var hasStartedOrOpened = wasDownOrStarting && local.Server > _lastServerState;
         var mustRunNow = IsDue || _ownership.HasPendingResult || _primarySettingsDigest != cluster.SettingsDigest
             || hasStartedOrOpened;
-        // Drop the differences that this copy found as a standby against the primary that it now replaces.
+        // As a standby, this copy listed the settings in which it differed from its primary. Now that it is the primary
+        // itself, that list is void.
         if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })
             Facts = Facts with { Differing = [] };
         _lastServerState = local.Server;
@@ -119,16 +126,23 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     {
         var isPrimary = local.Server == ServerState.Primary;
         Func<string, List<string[]>> query = isPrimary ? server.Query : server.Sessions.QueryWithShortTimeout;
+
+        // Every copy has slots for the others, and keeps the WAL from the position that the primary publishes.
         var slots = new ReplicationSlots(query, self);
         slots.EnsureSlotsFor(context.NodesWhere(_ => true));
         if (local.IsStreaming) slots.AdvanceOnStandby(WalText.ParseLsn(cluster.KeepWalFrom));
+
+        // While another copy is repaired from it, a primary may have to raise the rights of the replication role, and
+        // to hide lost+found from the base backup.
         var members = context.NodesWhere(name => cluster.Membership.Members.Any(each => each.Name == name));
         var access = new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
         if (isPrimary) login?.EnsureRole(query, access.NeedsSuperuser(query));
         access.HideOrRestoreLostAndFound(isPrimary);
+
         var archiveFault = AdvanceArchive(query, local, context);
         if (isPrimary)
         {
+            // The slots must keep the WAL that is not archived yet. A suspended archive sets no such bound.
             var neededByArchive = server.HoldsArchiving ? ulong.MaxValue : _archive.RetainFromLsn;
             cluster.PublishKeepWalFrom(slots.AdvanceOnPrimary(neededByArchive));
         }
@@ -144,7 +158,10 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         return ServerWarnings.Join(archiveFault, serverWarnings, overrideWarning);
     }
 
-    /// <summary>Does one round of archiving, or of checking who owns the archive while archiving is held.</summary>
+    /// <summary>
+    /// Does one round of archiving. Archiving is "held", that is, suspended, while the archive may belong to another
+    /// database. The primary then checks who owns the archive instead.
+    /// </summary>
     /// <returns>A warning about the archive; null if there is none.</returns>
     private string? AdvanceArchive(Func<string, List<string[]>> query, LocalCopy local, CopyContext context)
     {

@@ -10,7 +10,7 @@ internal sealed record AgentAttribute(string Name, string Started)
     /// <summary>The value while the resource is promoted. Null means <see cref="Started"/>.</summary>
     public string? Promoted { get; init; }
 
-    /// <summary>The value on a node that has lost its cable or its route.</summary>
+    /// <summary>The value on a node that has lost its cable or its route. Null means the ordinary value.</summary>
     public string? Unreachable { get; init; }
 
     /// <summary>The value while the resource is stopped. Null removes the attribute.</summary>

@@ -46,14 +46,17 @@ internal sealed class AlertsText(ValueReader values)
             builder.Add("select", MappingBuilder.Words(alert.Kinds.Select(Alert.FormatKind)));
         if (alert.Attributes.Count > 0) builder.Add("select-attributes", MappingBuilder.Words(alert.Attributes));
         WriteOptions(builder, alert.Options, AlertOptions.Default);
-        // A recipient without options of its own is written as a plain value instead of a mapping.
-        var recipients =
-            from each in alert.Recipients
-            let recipientMapping =
-                WriteOptions(new MappingBuilder().Add("value", each.Value), each.Options, alert.Options).Mapping
-            select recipientMapping.Entries is [var onlyEntry] ? onlyEntry.Value : recipientMapping;
+        var recipients = alert.Recipients.Select(each => WriteRecipient(each, alert.Options));
         if (alert.Recipients.Count > 0) builder.Add("recipients", new YamlSequence(Place: default, [.. recipients]));
         return builder.Mapping;
+    }
+
+    /// <summary>Writes a recipient as a mapping, or as a plain value if it has no options of its own.</summary>
+    private static YamlNode WriteRecipient(AlertRecipient recipient, AlertOptions inherited)
+    {
+        var builder = new MappingBuilder().Add("value", recipient.Value);
+        var mapping = WriteOptions(builder, recipient.Options, inherited).Mapping;
+        return mapping.Entries is [var onlyEntry] ? onlyEntry.Value : mapping;
     }
 
     private static MappingBuilder WriteOptions(MappingBuilder builder, AlertOptions options, AlertOptions inherited) =>

@@ -27,6 +27,7 @@ public static class ClusterFileReader
     {
         if (bytes.Length > SourceText.MaxBytes || SourceText.TryDecode(bytes, out _) is not { } text) return false;
         var source = new SourceText(fileName: "", text);
+        // A scenario nests its nodes under 'cluster', whereas a cluster file has them at the top level.
         return YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file
             && file.Find("cluster") is null
             && (file.Find("key-file") ?? file.Find("nodes")) is not null;

@@ -8,6 +8,11 @@ namespace Ocf.Scenarios;
 /// Reads <c>constraints</c>. A constraint is a sentence in the words of <c>pcs constraint</c>: <c>colocation: vip with
 /// promoted db</c> or <c>order: promote db then start vip</c>.
 /// </summary>
+/// <remarks>
+/// A <see cref="Subject"/> is a resource with the optional role or action before it, such as <c>promoted db</c>. A name
+/// in a sentence may stand for several subjects: a "set" is a tag or a template, and a globally unique clone has
+/// instances that differ from each other.
+/// </remarks>
 /// <param name="implicitLocations">The location constraints that come from the resources' own definitions.</param>
 internal sealed class ConstraintsReader(
     ValueReader values, GroupIndex groups, ResourceSets sets, NodeNames nodes,
@@ -64,6 +69,7 @@ internal sealed class ConstraintsReader(
     public void ReportConflicts(ClusterConfiguration cluster)
     {
         if (values.Diagnostics.HasErrors || ConstraintConflict.FindAll(cluster) is not { Count: > 0 } conflicts) return;
+        // A conflict names its constraint by a description, so map each description to its place in the file.
         var names =
             _orders.Select(ConstraintConflict.Describe).Concat(_colocations.Select(ConstraintConflict.Describe));
         var places =
@@ -107,11 +113,13 @@ internal sealed class ConstraintsReader(
             return;
         }
 
+        // In "A with B", A is the dependent, which is placed according to B, the primary.
         var dependents = _subjects.ReadForRelation(text, parts[0], Subject.RoleWords);
         var primaries = _subjects.ReadForRelation(text, parts[1], Subject.RoleWords);
-        // A positive colocation with every instance of a globally unique clone would pull them all onto one node.
-        if (score > 0 && primaries.Exists(each => each.RepresentedClone is null)
-            && _subjects.FindUniqueClone(parts[1][^1]) is { } clone)
+        // A positive colocation with every instance of a globally unique clone would pull them all onto one node. With
+        // a role, as in "promoted db", one subject represents the whole clone instead, which is allowed.
+        var attractsToEachPrimary = score > 0 && primaries.Exists(each => each.RepresentedClone is null);
+        if (attractsToEachPrimary && _subjects.FindUniqueClone(parts[1][^1]) is { } clone)
             _subjects.ReportInvalid(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
         foreach (var (index, dependent) in dependents.Index())
         {
@@ -124,7 +132,8 @@ internal sealed class ConstraintsReader(
                         text.Place,
                         Codes.Contradiction,
                         $"'{primary.Id}' cannot depend on its own place; name another resource");
-                // A critical resource has influence by default, so an explicit 'true' is not stored for it.
+                // Influence lets the dependent affect where the primary runs. A critical resource has it by default, so
+                // an explicit 'true' is not stored for such a resource.
                 var isDefaultInfluence = influence == true && groups.IsCritical(dependent.Id);
                 _colocationPlaces.Add(text.Place);
                 _colocations.Add(new ColocationConstraint(
@@ -195,6 +204,7 @@ internal sealed class ConstraintsReader(
         if (alternativeIds.Count == 0) return;
         foreach (var then in _subjects.ReadForRelation(text, parts[1], Actions))
         {
+            // A resource waits for itself if it is one of the alternatives, or is the group of one.
             var group = groups.Find(then.Id);
             if (alternativeIds.Exists(first => first == then.Id || groups.FindContaining(first).Contains(group)))
             {

@@ -28,6 +28,7 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
     public ResourceGroup Read(ResourceGroup group)
     {
         if (group.Members.FirstOrDefault(each => each.IsDatabase) is not { } database) return group;
+        // A resource that is listed alone is stored as a group of one, with the resource's own id.
         if (database.Id != group.Id)
         {
             ReportError(
@@ -53,11 +54,12 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
         var copyNodes = nodes.Ids.Where(node => !nodes.IsRemote(node) && settings.AllowsNode(nodes.NameOf(node)));
         // The lookup reports an error for each unknown name.
         foreach (var name in settings.NeverSyncNames) nodes.Find(name, PlaceOf(DatabaseSettings.NeverSyncKey));
-        if (settings.Mode == ReplicationMode.Strict && copyNodes.Count < 2)
+        // In strict mode every commit waits for a synchronous standby, so two copies must be able to be that.
+        var isStrict = settings.Mode == ReplicationMode.Strict;
+        if (isStrict && copyNodes.Count < 2)
             ReportError("params", $"with one copy, a strict '{database.Id}' would never commit; add a node, or write "
                 + $"'{DatabaseSettings.ModeKey}: sync'");
-        else if (settings.Mode == ReplicationMode.Strict
-            && copyNodes.Where(node => !settings.IsNeverSync(nodes.NameOf(node))).Count < 2)
+        else if (isStrict && copyNodes.Where(node => !settings.IsNeverSync(nodes.NameOf(node))).Count < 2)
             ReportError("params", $"a strict '{database.Id}' needs two copies that may be synchronous; name fewer in "
                 + $"'{DatabaseSettings.NeverSyncKey}'");
 

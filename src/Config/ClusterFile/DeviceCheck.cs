@@ -37,15 +37,17 @@ internal static class DeviceCheck
     }
 
     /// <summary>
-    /// Checks how the device finds each node's plug (outlet). Each warning is a sentence that lacks the device's id as
-    /// its subject.
+    /// Checks how the device finds each node's plug (outlet): from one fixed plug parameter, from a map of node names
+    /// to plugs, or else by the node's name. Each warning is a sentence that lacks the device's id as its subject.
     /// </summary>
     private static IEnumerable<string> CheckPlugs(FencingDevice device, string[] nodes)
     {
         var parameters = new FenceParameters(device);
         var unmapped = Array.FindAll(nodes, node => parameters.MappedPlugOf(node) is null);
         var unmappedNames = string.Join(", ", unmapped);
-        if (parameters.FixedPlug is null)
+        var hasFixedPlug = parameters.FixedPlug is not null;
+        var isAnyNodeMapped = unmapped.Length < nodes.Length;
+        if (!hasFixedPlug)
         {
             if (unmapped.Length > 0 && device.Parameters.Any(each => each.Key == HostMap.Parameter))
                 yield return $"has no plug for {unmappedNames} in '{HostMap.Parameter}', so the agent gets "
@@ -56,7 +58,7 @@ internal static class DeviceCheck
             yield return $"switches the same plug for {unmappedNames}, and so may fence the wrong node; limit "
                 + $"'targets' to "
                 + $"one node, or use '{HostMap.Parameter}' instead";
-        else if (unmapped.Length < nodes.Length)
+        else if (isAnyNodeMapped)
             yield return $"has both a plug and '{HostMap.Parameter}', and uses the "
                 + $"{(device.Targets.Count == 1 ? "plug" : "map")}; remove one of them";
         if (nodes.Length > 1 && parameters.ForAgent.Any(each => each.Key == "nodename"))
@@ -68,15 +70,18 @@ internal static class DeviceCheck
         FencingDevice device, FencingLevel[] levels, ClusterConfiguration cluster)
     {
         var agent = new FenceAgent(device, FenceAbilities.Unknown);
-        if (device is { Reboots: true, LeavesPower: false } && agent.IsFabric)
+        // The file says whether the device cuts the power. A fabric agent in fact cuts only storage or the network.
+        var claimsToCutPower = !device.LeavesPower;
+        if (device.Reboots && claimsToCutPower && agent.IsFabric)
             yield return "cannot reboot a node, because its agent would reconnect one that still runs; remove 'action'";
-        if (!device.LeavesPower && FencingScopes.Of(device.Agent) != FencingScope.Power)
+        if (claimsToCutPower && FencingScopes.Of(device.Agent) != FencingScope.Power)
             yield return
                 $"has 'cuts: power', but {device.Agent} leaves a node and its addresses running; remove 'cuts'";
         if (levels.Select(WhyUnconfirmed).FirstOrDefault(reason => reason is not null) is { } refusal)
             yield return $"confirms no fencing: {refusal}";
 
-        // Returns why the level could never confirm that its node is fenced, or null if it can.
+        // Returns why the level could never confirm that its node is fenced, or null if it can. A level is a set of
+        // devices that must all succeed. A heuristic switches nothing, so it needs another device in its level.
         string? WhyUnconfirmed(FencingLevel level) =>
             agent.OffStep(level.IsSharedBy(device)).Refusal
             ?? cluster.WhyNoReset(level)

@@ -71,6 +71,8 @@ internal sealed class FencingReader(
         var isWatchdogBased = agent is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent;
         if (isWatchdogBased && agentNode is not null)
             CheckWatchdog(agentNode.Place, agent, timeout);
+        // 'delay' gives a fixed wait for each node that fences, and 'target-delay' for each node that is fenced. A wait
+        // is extended by a random time, to at most 'delay-max'.
         var delays = ReadDelays(device, "delay");
         var targetDelays = ReadDelays(device, "target-delay");
         var delayMax = values.Time(device.Get("delay-max"), "'delay-max'", TimeSpan.Zero, zeroAllowed: true);

@@ -30,6 +30,7 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
         var words = text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var ifIndex = Array.IndexOf(words, "if");
         List<LocationConstraint> constraints = [];
+        // The first branch reads "A on NODE", and the second "A if RULE". The others explain why neither has matched.
         if (ifIndex < 0 && scoreAttribute is null && words is [.. var subjectWords, "on", var nodeName])
         {
             if (nodes.Find(nodeName, text.Place) is { } found)
@@ -70,18 +71,26 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
         if (FindDiscoveryError(constraints) is { } error) values.Diagnostics.Error(place, Codes.Contradiction, error);
     }
 
+    /// <summary>
+    /// Returns why <c>resource-discovery</c> is not allowed here, or null. The constraints come from one sentence and
+    /// differ only in their resource, so the first stands for all.
+    /// </summary>
     private string? FindDiscoveryError(List<LocationConstraint> constraints)
     {
         var first = constraints[0];
         var id = first.Resources[0];
         var rule = first.Rules.SingleOrDefault();
-        if (first.Role > Role.Started) return "'resource-discovery' is about all roles; remove the role";
-        if (rule is not null && !FixedFacts.Decide(rule))
+        var namesCloneRole = first.Role is Role.Unpromoted or Role.Promoted;
+        if (namesCloneRole) return "'resource-discovery' is about all roles; remove the role";
+        var mayRuleChangeAtRuntime = rule is not null && !FixedFacts.Decide(rule);
+        if (mayRuleChangeAtRuntime)
             return $"a node could cease to probe '{id}' while it runs there; with 'resource-discovery' a rule may ask "
                 + "for '#uname' and '#kind' only, or write 'A on NODE'";
+        // Every top-level resource counts as a group, so an id that names no group is that of a group's member.
         if (constraints.Find(each => groups.Find(each.Resources[0]) is null) is { } memberConstraint)
             return $"'resource-discovery' is about a whole group; name the group of '{memberConstraint.Resources[0]}'";
-        if (first.Discovery == LocationConstraint.Never && (rule?.Score ?? first.Score) > Score.MinusInfinity)
+        var allowsStart = (rule?.Score ?? first.Score) > Score.MinusInfinity;
+        if (first.Discovery == LocationConstraint.Never && allowsStart)
             return $"{first.Node ?? "a node"} could start '{id}' and would not find it again, so it could run twice; "
                 + "write 'score: -INFINITY', or remove 'resource-discovery'";
         return null;

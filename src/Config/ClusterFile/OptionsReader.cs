@@ -179,6 +179,10 @@ internal sealed class OptionsReader(ValueReader values)
         ("balanced", PlacementStrategy.Balanced),
         ("minimal", PlacementStrategy.Minimal));
 
+    /// <summary>
+    /// Reads the score properties of node health, and reports each that the strategy does not use. The callback gets
+    /// the key and the default of each such property.
+    /// </summary>
     private HealthScores ReadHealthScores(MappingReader properties, NodeHealthStrategy strategy) =>
         HealthScores.Read((key, otherwise) =>
         {

@@ -8,6 +8,11 @@ namespace Ocf.PostgreSql;
 /// makes progress. It uses a SQL session if there is one, which is cheaper, and otherwise inspects the files and
 /// processes.
 /// </summary>
+/// <remarks>
+/// A standby is "attached" while it has an upstream to stream from. An election compares the ends of the copies' WAL,
+/// so it needs a detached standby, whose end no longer moves. The "backlog" is the WAL that the standby has and has not
+/// replayed yet. The "startup process" is the PostgreSQL process that replays WAL.
+/// </remarks>
 /// <param name="endAtStart">
 /// The end of the WAL on disk when the server started; null if it was started with an upstream to stream from.
 /// </param>
@@ -22,16 +27,35 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     private static readonly TimeSpan WalReadInterval = TimeSpan.FromSeconds(1);
 
     private readonly WalFolder _wal = new(paths.Wal);
-    private readonly Stopwatch _stall = new(), _silence = new(), _sinceRead = Stopwatch.StartNew();
+
+    /// <summary>Runs while replay stands still with a backlog, or while the final end of the WAL is awaited.</summary>
+    private readonly Stopwatch _stall = new();
+
+    /// <summary>Runs while an attached standby neither streams nor replays.</summary>
+    private readonly Stopwatch _silence = new();
+
+    /// <summary>The time since <see cref="IsReceiving"/> last inspected the processes and the WAL.</summary>
+    private readonly Stopwatch _sinceRead = Stopwatch.StartNew();
 
     /// <summary>The final end of the WAL; null while more WAL may arrive.</summary>
     private WalEnd? _finalEnd = endAtStart;
 
+    /// <summary>How far the WAL is known to reach. This is the position that the copy reports.</summary>
     private WalPosition _position = endAtStart?.Position ?? default;
+
+    /// <summary>The WAL receiver that <see cref="IsReceiving"/> last found; null if it found none.</summary>
     private ServerProcess? _receiver;
+
+    /// <summary>The I/O counters of the startup process at the last check; null if they are unknown.</summary>
     private string? _traffic;
+
+    /// <summary>The end of the replayed WAL at the last query.</summary>
     private ulong _replayed;
-    private bool _wasPaused, _wasAttached, _isReceiving;
+
+    private bool _wasPaused, _wasAttached;
+
+    /// <summary>The last result of <see cref="IsReceiving"/>, which it repeats until the next check is due.</summary>
+    private bool _isReceiving;
 
     public CopyDetails Details { get; private set; } = new();
 
@@ -45,32 +69,16 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         if (isAttached != _wasAttached) _stall.Reset();
         _wasAttached = isAttached;
         var mayWalGrow = isAttached || isFetching;
-        if (mayWalGrow || replay?.Lsn > _finalEnd?.Position.Lsn) _finalEnd = null;
+        // A replay that has passed the supposedly final end proves that end wrong.
+        var hasReplayedPastEnd = replay?.Lsn > _finalEnd?.Position.Lsn;
+        if (mayWalGrow || hasReplayedPastEnd) _finalEnd = null;
         var hasMoved = replay is not null && UpdateProgress(replay.Lsn);
         var isStreaming = isAttached && (replay?.IsStreaming ?? IsReceiving());
         if (!mayWalGrow) _finalEnd ??= TryFinalizeWalEnd();
         _position = _finalEnd?.Position ?? _position;
 
-        var hasBacklog =
-            replay is null || replay.Lsn < (_finalEnd?.Position.Lsn ?? Math.Max(replay.Received, _position.Lsn));
-        // The startup process is inspected only if replay may be stalled.
-        var isHealthy = hasMoved || (!hasBacklog && isStreaming);
-        var startup = isHealthy ? null : FindStartupProcess(replay);
-        var isOutOfWal = startup is { IsOutOfWal: true };
-        var isBusy = hasMoved || startup is { IsBusy: true } || (replay is null && !isOutOfWal && HasDoneIo(startup));
-        if (replay is null)
-        {
-            hasBacklog = !isAttached && !isOutOfWal;
-        }
-        else if (hasBacklog && isOutOfWal && _finalEnd is not null)
-        {
-            // Wake the startup process, which may have gone to sleep without the last WAL of its receiver.
-            startup?.Signal(Postmaster.Reload);
-        }
-
-        hasBacklog |= startup is { IsStopped: true };
+        var (hasBacklog, isBusy, isReplayStalled) = InspectReplay(replay, isAttached, isStreaming, hasMoved);
         var awaitsFinalEnd = !mayWalGrow && _finalEnd is null;
-        var isReplayStalled = hasBacklog && startup is not null && !isBusy;
         TrackDuration(_stall, awaitsFinalEnd || isReplayStalled);
         TrackDuration(_silence, isAttached && !isStreaming && !isBusy);
 
@@ -79,6 +87,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         Details = new CopyDetails
         {
             History = history, StallDuration = _stall.Elapsed, IdleDuration = _silence.Elapsed, IsAttached = isAttached,
+            // The newest history file is of a later timeline than any of the WAL. False while the end is not final.
             HasHistoryWithoutWal = newest > _finalEnd?.TargetTimeline,
         };
         var isPaused = IsPaused(replay);
@@ -88,6 +97,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
             Server = server.Sessions.IsOpen ? ServerState.Standby : ServerState.Starting, Position = _position,
             NewestTimeline = newest, Forks = history.LastForks, IsFinal = _finalEnd is not null,
             IsStreaming = isStreaming,
+            // Whether a promotion would have to wait for replay. A short backlog is normal while WAL is streamed.
             IsReplaying = isAttached ? isStuck || HasLongBacklog(replay) : hasBacklog,
             Fault = DescribeReplayFault(isPaused, isStuck) ?? copy.Fault,
         };
@@ -111,6 +121,43 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         else watch.Reset();
     }
 
+    /// <summary>
+    /// Finds out whether there is WAL left to replay, whether the startup process is working, and whether it is
+    /// stalled, that is, not working in spite of a backlog. Also wakes a startup process that has overlooked WAL.
+    /// </summary>
+    private (bool HasBacklog, bool IsBusy, bool IsStalled) InspectReplay(
+        ReplayStatus? replay, bool isAttached, bool isStreaming, bool hasMoved)
+    {
+        // Without a session the replay position is unknown, so assume a backlog until the process has been inspected.
+        var hasBacklog = replay is null || replay.Lsn < GetAvailableWalEnd(replay);
+        // The startup process is inspected only if replay may be stalled.
+        var isHealthy = hasMoved || (!hasBacklog && isStreaming);
+        var startup = isHealthy ? null : FindStartupProcess(replay);
+        var isOutOfWal = startup is { IsOutOfWal: true };
+        var needsIoCheck = replay is null && !isOutOfWal;
+        var isBusy = hasMoved || startup is { IsBusy: true } || (needsIoCheck && HasDoneIo(startup));
+        if (replay is null)
+        {
+            // Without a session, only a detached standby whose startup process still has WAL counts as behind.
+            hasBacklog = !isAttached && !isOutOfWal;
+        }
+        else if (hasBacklog && isOutOfWal && _finalEnd is not null)
+        {
+            // Wake the startup process, which may have gone to sleep without the last WAL of its receiver.
+            startup?.Signal(Postmaster.Reload);
+        }
+
+        // A startup process that a signal or a debugger has stopped would hold up a promotion just as a backlog does.
+        hasBacklog |= startup is { IsStopped: true };
+        var isStalled = hasBacklog && startup is not null && !isBusy;
+        return (hasBacklog, isBusy, isStalled);
+    }
+
+    /// <summary>Returns the LSN up to which this standby has WAL that it could replay.</summary>
+    private ulong GetAvailableWalEnd(ReplayStatus replay) =>
+        _finalEnd?.Position.Lsn ?? Math.Max(replay.Received, _position.Lsn);
+
+    /// <summary>Records how far the WAL is replayed, and advances the reported position to at least there.</summary>
     /// <returns>Whether the replay has moved.</returns>
     private bool UpdateProgress(ulong replayed)
     {
@@ -174,9 +221,10 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         : server.Processes[ServerProcess.Startup].FirstOrDefault();
 
     /// <summary>
-    /// Whether an operator has paused replay. The server also pauses by itself when the primary has raised a limit;
-    /// then the limit is raised here too. An operator's pause is ended once the standby is detached, because an
-    /// election may wait for the replay.
+    /// Whether an operator has paused replay. The server also pauses by itself when the primary has raised a limit,
+    /// such as <c>max_connections</c>. So a new pause is first answered by a restart with the raised limits, and is
+    /// put down to an operator only if no limit needs raising. This method ends an operator's pause once the standby
+    /// is detached, because an election may wait for the replay.
     /// </summary>
     private bool IsPaused(ReplayStatus? replay)
     {
@@ -186,8 +234,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     }
 
     /// <summary>
-    /// Queries the replay state. Avoids the view <c>pg_stat_activity</c>, which would wait for locks on shared
-    /// catalogs.
+    /// Queries the replay state; returns null if there is no session or the query fails. Avoids the view
+    /// <c>pg_stat_activity</c>, which would wait for locks on shared catalogs.
     /// </summary>
     private ReplayStatus? ReadReplay()
     {
@@ -204,9 +252,10 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
             ServerOptions.ParseNumber(row[3]),
             row[4] == "t");
     }
-
-    /// <param name="Lsn">The end of the replayed WAL.</param>
-    /// <param name="Received">The end of the received WAL.</param>
-    /// <param name="Startup">The id of the startup process.</param>
-    private sealed record ReplayStatus(ulong Lsn, ulong Received, bool IsStreaming, int? Startup, bool IsPaused);
 }
+
+/// <summary>What a query of <see cref="StandbyRole"/> shows about the replay of a standby.</summary>
+/// <param name="Lsn">The end of the replayed WAL.</param>
+/// <param name="Received">The end of the received WAL.</param>
+/// <param name="Startup">The id of the startup process.</param>
+internal sealed record ReplayStatus(ulong Lsn, ulong Received, bool IsStreaming, int? Startup, bool IsPaused);

@@ -8,6 +8,11 @@ namespace Ocf.PostgreSql;
 /// Checks and performs a major version upgrade. The new data is made by copying the data of the last primary, which
 /// stays in place. The job may be killed at any point.
 /// </summary>
+/// <remarks>
+/// The constructor's paths and server are those of the version under which the keeper runs now. That is the old version
+/// in <see cref="Check"/>, and the new one in <see cref="Run"/> and <see cref="CheckUndo"/>. Each of these methods gets
+/// the other version as a <see cref="ServerPlace"/>: its number, and the location of its programs and data.
+/// </remarks>
 /// <param name="record">The database record that contains the procedure.</param>
 internal sealed class UpgradeJob(
     ServerPaths paths, ManagedServer server, DataJobSteps work, DatabaseRecord record, DatabaseProcedure procedure)
@@ -24,6 +29,7 @@ internal sealed class UpgradeJob(
         if (next.Data == paths.Data) throw new IOException("the new version needs its own folder: add pgdata=PATH");
         if (new Postmaster(next).Id is not null)
             throw new IOException($"a server runs in {next.Data}: stop it, and disable its unit");
+        // The owner of a data directory is the resource that has started it last.
         if (next.Owner != _context.Resource && IsInUse(next))
             throw new IOException($"{next.Data} is in use: move it away, or add pgdata=PATH");
         // The data of an earlier, undone upgrade will be set aside, which requires all its parts.
@@ -32,10 +38,13 @@ internal sealed class UpgradeJob(
         if (Disks.FindShortage(new DataFolder(paths).MeasureSizes(next.Data)) is { } shortage)
             throw new IOException(shortage);
 
+        // A WAL folder outside the data directory is a link. The new version then needs such a folder too, which either
+        // the command names or its data directory already links to.
         if (new DirectoryInfo(paths.Wal).LinkTarget is { } wal && place.Wal == ""
             && new DirectoryInfo(next.Wal).LinkTarget is null)
             throw new IOException(
                 $"the WAL is in {wal}, and the new version needs its own folder there: add waldir=PATH");
+
         var nodeConfig = new NodeConfiguration(paths, server.OwnSettings.Common);
         var allSettings = string.Join('\n', nodeConfig.Settings, server.OwnSettings.Common);
         if (RunSettingsTrial(next, nodeConfig, allSettings) is { } fault)
@@ -44,6 +53,7 @@ internal sealed class UpgradeJob(
                 + fault);
         if (isPrimary) CheckDatabase(next, $"{allSettings}\n{ServerFiles.Read(paths.AutoConfig)}");
         if (procedure.IsCheckOnly) return;
+        // Save this node's configuration files in the new version's folder, until that version has data to use them.
         ServerFiles.CreateFolders(next, _context.Options.User);
         new CarriedFiles(next).Collect(nodeConfig, _context.Options.Port);
     }
@@ -56,7 +66,9 @@ internal sealed class UpgradeJob(
     {
         var old = FindPaths(place);
         // Only a node whose old copy is needed for that election has anything to check.
-        var neededHere = record.Former?.FindCompleteCopies(procedure.Nodes).Where(each => each.Node == self).ToList();
+        var beforeUpgrade = record.Former;
+        var neededCopies = beforeUpgrade?.FindCompleteCopies(procedure.Nodes);
+        var neededHere = neededCopies?.Where(each => each.Node == self).ToList();
         if (neededHere is not [var needed]) return;
         if (!old.HasData) throw new IOException($"the data of version {place.Version} is gone from {old.Data}");
         var copy = new DataFolder(old).Observe();
@@ -75,6 +87,7 @@ internal sealed class UpgradeJob(
     /// </summary>
     public static void CarryOverMissedUpgrade(ServerPaths paths, ManagedServer server, ServerPlace previous)
     {
+        // Nothing is left to do if the new version already has a saved configuration, or has files waiting for it.
         if (server.OwnSettings.IsSaved || new CarriedFiles(paths).AreWaiting) return;
         ServerPaths old;
         try
@@ -87,8 +100,10 @@ internal sealed class UpgradeJob(
             return;
         }
 
-        if (old.Data != paths.Data && old.Owner == server.Context.Resource && File.Exists(old.Config) && old.HasData)
-            new CarriedFiles(paths).Collect(new(old, server.OwnSettings.Common), server.Context.Options.Port);
+        var hasOwnOldCopy =
+            old.Data != paths.Data && old.Owner == server.Context.Resource && File.Exists(old.Config) && old.HasData;
+        if (!hasOwnOldCopy) return;
+        new CarriedFiles(paths).Collect(new(old, server.OwnSettings.Common), server.Context.Options.Port);
     }
 
     /// <summary>Runs <c>pg_upgrade</c> and installs its result. Called under the new version.</summary>
@@ -104,6 +119,9 @@ internal sealed class UpgradeJob(
         var copy = source.Observe();
         if (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline)
             throw new IOException($"{old.Data} does not have the data of the last primary");
+
+        // Set aside what is in the new data directory, and stage an empty database for pg_upgrade to fill. The marker
+        // files keep a later keeper from mistaking the data for complete, should this job be killed.
         var sizes = source.MeasureSizes(paths.Data);
         var staged = new StagedData(paths, tablespaces: []);
         var tablespaces = OwnedFiles.TablespacesOf(old.Data).Values;
@@ -113,6 +131,7 @@ internal sealed class UpgradeJob(
         var upgrade = new PgUpgrade(paths, old, paths, _context.Options.User);
         upgrade.Prepare(
             work.Programs, staged.Data, staged.Wal, $"{new CarriedFiles(paths).Settings}\n{server.OwnSettings.Common}");
+        // The old server will archive nothing more, so move its unarchived WAL into the agent's queue.
         new ArchiveQueue(old).EnqueueReady();
         try
         {
@@ -123,6 +142,7 @@ internal sealed class UpgradeJob(
         }
         finally
         {
+            // Leave the old copy as a stopped standby, so that whoever starts it does not create a second primary.
             new Postmaster(old).Stop(TimeSpan.Zero);
             ServerFiles.WriteIfChanged(old.InData("standby.signal"), text: "");
         }
@@ -195,6 +215,7 @@ internal sealed class UpgradeJob(
     /// <summary>Runs <c>pg_upgrade --check</c> against the running primary, with a temporary empty database.</summary>
     private void CheckDatabase(ServerPaths next, string settings)
     {
+        // The port of the temporary server. The running primary has the configured one.
         const string freePort = "50433";
         var data = paths.InHome("upgrade-check");
         var programs = new ServerPrograms(next, work.Cancellation);

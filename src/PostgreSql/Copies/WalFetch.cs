@@ -29,18 +29,23 @@ internal sealed class WalFetch(
         var history = source.History;
         var namesOnPrimary = source.ListWalNames().ToHashSet();
         var size = control.SegmentSize;
+        // The timeline whose history was last compared with the archive's; zero before the first comparison.
         var timeline = 0;
         var firstLsn = from - from % size;
-        var installedTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline - 1;
+        // History files are installed in order, beginning with that of the timeline on which the fetch starts.
+        var firstTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline;
+        var installedTimeline = firstTimeline - 1;
         for (var lsn = firstLsn; ; lsn += size)
         {
-            // A segment belongs to the timeline on which it was completed. Zero means that it is still being written.
+            // A segment belongs to the timeline on which it was completed, which is the first that reaches the
+            // segment's end. If no timeline does, the primary is still writing the segment.
             var segmentTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= lsn + size).Timeline;
+            var isBeingWritten = segmentTimeline == 0;
             var name = ArchivedRange.NameOf(new(segmentTimeline, lsn), size);
             var mustFetch = forcesFirstSegment && lsn == firstLsn;
-            var isOnPrimary = segmentTimeline == 0 || namesOnPrimary.Contains(name);
+            var isOnPrimary = isBeingWritten || namesOnPrimary.Contains(name);
             if (isOnPrimary && !mustFetch) return null;
-            if (segmentTimeline == 0) throw RequestCompletion();
+            if (isBeingWritten) throw RequestCompletion();
             if (lsn - firstLsn >= MaxBytes) return lsn;
             if (segmentTimeline != timeline)
             {
@@ -50,13 +55,14 @@ internal sealed class WalFetch(
 
             if (Fetch(name, size) is not { } file)
             {
+                // This run has made progress, so leave the missing segment to the next one.
                 if (lsn > firstLsn) return lsn;
                 throw new IOException($"the archive does not give {name}; see {paths.Log}");
             }
 
             Install(file, name, control);
-            // Install the history files last. A server that has one before any WAL of that timeline is reported as
-            // IsMisled.
+            // Install the history files last. A server that has a history file before any WAL of that timeline would
+            // be reported with CopyDetails.HasHistoryWithoutWal.
             for (; installedTimeline < timeline; installedTimeline++) InstallHistory(installedTimeline + 1);
         }
     }
@@ -75,7 +81,7 @@ internal sealed class WalFetch(
 
     /// <summary>
     /// Fetches a segment from the archive, or else from the primary's archive queue. While archiving fails, the primary
-    /// keeps WAL in that queue, which streaming does not read.
+    /// keeps WAL in that queue, which streaming does not read. Returns the fetched file; null if neither has it.
     /// </summary>
     private string? Fetch(string name, ulong size)
     {
@@ -96,6 +102,7 @@ internal sealed class WalFetch(
             throw new IOException($"the archive has timeline {timeline} of another server: give each its own archive");
     }
 
+    /// <summary>Verifies a fetched segment, and moves it durably into the WAL folder, marked as archived.</summary>
     private void Install(string file, string name, ControlFile control)
     {
         if ((ulong)new FileInfo(file).Length != control.SegmentSize || !ArchiveQueue.IsIntact(file, name)

@@ -6,6 +6,12 @@ namespace Ocf.PostgreSql;
 /// Performs a point-in-time restore: replaces the data by a base backup, and replays the WAL up to the target. The job
 /// may be killed at any point.
 /// </summary>
+/// <remarks>
+/// <see cref="Check"/> stages a backup next to the present data, and reads its WAL to find the exact end of the replay.
+/// <see cref="Run"/> then stops the server, adds the WAL that was written since, sets the present data aside, installs
+/// the staged data, and has a server recover it onto a new timeline. If the backup cannot be staged while the present
+/// data is in place, <see cref="Run"/> does the staging too.
+/// </remarks>
 internal sealed class RestoreJob(
     ServerPaths paths, ManagedServer server, DataJobSteps work, ProcedureFacts facts, RestorePreparation preparation)
 {
@@ -20,7 +26,8 @@ internal sealed class RestoreJob(
         preparation.AwaitCleanUp();
         if (isPrimary)
         {
-            // A commit flushes the WAL before it, which may end with the restore point that is the target.
+            // The target may be a restore point whose WAL record is not flushed yet. Any commit flushes all earlier
+            // WAL, so commit an empty transaction.
             using var session = server.Sessions.Connect(ManagedServer.Timeout);
             session.Query("set synchronous_commit = local; select pg_current_xact_id()");
         }
@@ -28,6 +35,7 @@ internal sealed class RestoreJob(
         var source = new RestoreSource(paths, _context, work, facts, preparation) { IsServerRunning = true };
         if (source.MustSetDataAsideFirst)
         {
+            // The backup cannot be fetched yet. Check the disk space, and get the WAL that only running servers give.
             source.FetchUnarchivedWal();
             source.CheckRoom();
         }
@@ -35,6 +43,7 @@ internal sealed class RestoreJob(
         {
             var prepared = source.Prepare();
             prepared.Search.Demands.CheckTablespaces();
+            // The amount of WAL that is known to exist beyond what the search has read.
             var laterWalBytes = Math.Max(0, (long)facts.Known.End.Lsn - (long)prepared.Search.End.Lsn);
             prepared.Search.Demands.CheckRoom(paths, prepared.Staged, laterWalBytes);
             preparation.Prepared = prepared;
@@ -52,11 +61,13 @@ internal sealed class RestoreJob(
         queue.EnqueueReady();
 
         var source = new RestoreSource(paths, _context, work, facts, preparation);
-        // Unless the fetch needs its folders, the present data stays in place until the restore is known to work.
+        // Normally the present data stays in place until the restore is known to work. It must go first only if the
+        // backup has yet to be fetched, and would overwrite its tablespaces.
         var mark = preparation.Prepared is null && source.MustSetDataAsideFirst ? SetPresentDataAside() : null;
         var prepared = preparation.Prepared is { } earlier ? source.Complete(earlier) : source.Prepare();
         preparation.Prepared = null;
         var (end, lastCommit) = prepared.Search.BestStop ?? throw new IOException("the WAL has no consistent end");
+        // The server replays all WAL that it is given, so the WAL itself is cut off at the chosen end.
         var restoreCommand = prepared.Supply.CutOffAt(
             end, source.ArchiveFor(prepared.Staged), new ArchiveTool(paths, source.ArchiveOptions).RestoreCommand);
 
@@ -65,8 +76,11 @@ internal sealed class RestoreJob(
         var timeline = Recover(prepared.History, end, restoreCommand, prepared.Search.Demands);
 
         // Arrange for the replayed WAL that the archive lacks, and the new timeline's history file, to be archived.
-        if (prepared.Control.System != facts.Record.System) queue.Abandon();
+        // Files that were queued for another database must not be archived for this one.
+        var isOtherDatabase = prepared.Control.System != facts.Record.System;
+        if (isOtherDatabase) queue.Abandon();
         foreach (var segment in prepared.Supply.UnarchivedBefore(end)) queue.Add(segment);
+        // The agent's queue now has what the archive lacks, so the server's own archiver must not send it again.
         queue.MarkDone(queue.ReadyNames);
         var historyFile = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));
         ServerFiles.WriteIfChanged(
@@ -77,7 +91,10 @@ internal sealed class RestoreJob(
         mark.Complete(paths, new RestoreResult(end, prepared.History.Timeline, lastCommit, endOfWal));
     }
 
-    /// <summary>Whether the replay ends because the WAL has run out, and not at a named point.</summary>
+    /// <summary>
+    /// Whether the replay ends because the WAL has run out, and not at a point that the operator has named. A commit
+    /// that is named by its exact time and a restore point are such points, although they do not finish the search.
+    /// </summary>
     private bool StopsAtEndOfWal(TargetSearch search) => search is { IsFinished: false, EndsAtNamedCommit: false }
         && facts.Procedure.Goal.Target is not { Kind: RestoreTargetKind.RestorePoint };
 
@@ -106,6 +123,7 @@ internal sealed class RestoreJob(
     {
         var postmaster = new Postmaster(paths);
         var highestUsed = Math.Max(facts.Record.Timeline, history.NewestArchived);
+        // The server needs room for the prepared transactions of the WAL, and for those that the backup already has.
         var preparedTransactions = demands.MaxPrepared + ServerFiles.ListEntries(paths.InData("pg_twophase")).Length;
         server.StartRecovery(end.Timeline, restoreCommand, preparedTransactions, () =>
             history.WriteFiles(paths.Wal, end.Timeline, highestUsed));
@@ -118,6 +136,7 @@ internal sealed class RestoreJob(
         var checkpoint = ControlFile.Read(paths).Checkpoint;
         if (checkpoint.Timeline <= highestUsed)
             throw new IOException($"the server has begun a timeline that was used before; see {paths.Log}");
+        // The last but one entry of the history is the position at which the new timeline forks from its parent.
         var fork = new WalFolder(paths.Wal).ReadHistoryUpTo(checkpoint).Ends.SkipLast(1).LastOrDefault();
         if (fork != end)
             throw new IOException(
@@ -129,7 +148,8 @@ internal sealed class RestoreJob(
 
     /// <summary>
     /// Switches to a new WAL segment, so that the following promotion does not fork within the same one. See
-    /// <see cref="UpstreamServer.SegmentSentFrom"/>.
+    /// <see cref="UpstreamServer.SegmentSentFrom"/>. The server is stopped, so the statement is piped into
+    /// <c>postgres --single</c>.
     /// </summary>
     private void SwitchWalSegment() => work.Programs.Run(
     [

@@ -7,6 +7,16 @@ namespace Ocf.PostgreSql;
 /// Fetches the backup for a restore, and reads all its WAL up to the target. That shows whether the restore can finish,
 /// and changes nothing of the present data, whose server may run meanwhile.
 /// </summary>
+/// <remarks>
+/// The replay starts from a base backup or, to undo the last restore, from the data which that restore has set aside.
+/// Either is first "staged", that is, copied to a folder next to the present data. A <see cref="TargetSearch"/> then
+/// reads the WAL from there on. If it does not find the target, the search is repeated from the next older backup.
+/// <para>
+/// <c>facts.Known</c> is what the cluster knows of the history to restore: the system identifier of its database, how
+/// far its WAL reaches, and whether an earlier restore has abandoned it. <c>facts.Record.System</c> identifies the
+/// present database, which may be another one. A goal without a <c>Target</c> restores to its <c>Time</c>.
+/// </para>
+/// </remarks>
 internal sealed class RestoreSource(
     ServerPaths paths, CopyContext context, DataJobSteps work, ProcedureFacts facts, RestorePreparation preparation)
 {
@@ -21,19 +31,23 @@ internal sealed class RestoreSource(
     /// Whether the current data must be moved away before the backup is fetched, because the operator's backup command
     /// would write the backup's tablespaces over it.
     /// </summary>
-    public bool MustSetDataAsideFirst => context.Options.Stanza == "" && OwnedFiles.TablespacesOf(paths.Data).Count > 0
+    public bool MustSetDataAsideFirst => !UsesPgBackRest && OwnedFiles.TablespacesOf(paths.Data).Count > 0
         && FindSetAsideData() is null;
 
     /// <summary>Whether this node's copy may still get more WAL.</summary>
     public bool IsServerRunning { get; init; }
+
+    /// <summary>Whether the backups come from pgBackRest, and not from the operator's own backup command.</summary>
+    private bool UsesPgBackRest => context.Options.Stanza != "";
 
     /// <summary>The highest LSN at which a usable backup may end.</summary>
     private ulong MaxBackupEnd =>
         _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : ulong.MaxValue;
 
     /// <summary>
-    /// The options for reading the archive. The archive belongs to the current database, so none is used to return to a
-    /// different database that was set aside, whose WAL is all on this node.
+    /// The options for reading the archive. The archive belongs to the present database. A restore that returns to the
+    /// set-aside data of a different database has all its WAL on this node, so it gets the default options, which name
+    /// no archive.
     /// </summary>
     public ServerOptions ArchiveOptions =>
         facts.Known.System != facts.Record.System && FindSetAsideData() is not null
@@ -83,6 +97,7 @@ internal sealed class RestoreSource(
     /// </summary>
     private (SetAsideData Data, ControlFile Control)? FindSetAsideData()
     {
+        // Aside is the folder with the data that the last restore has replaced.
         if (!_goal.UndoesRestore || facts.Record.Restored is not { Aside: not "" and var place }) return null;
         var data = new SetAsideData(paths, place);
         return data.ReadControlFile() is { } control && control.System == facts.Known.System ? (data, control) : null;
@@ -93,6 +108,7 @@ internal sealed class RestoreSource(
         var staged = preparation.Stage(data.Tablespaces);
         if (Disks.FindShortage(data.Sizes) is { } shortage) throw new IOException(shortage);
         data.CopyTo(staged, work);
+        // Replay starts at the last checkpoint's redo point, and must get at least past the checkpoint record.
         var origin = new ReplayOrigin(control.Redo, Math.Max(control.ConsistentFrom, control.Checkpoint.Lsn + 1));
         var prepared =
             CreateSearch(staged, control, FindHistory(staged, control, origin.Start), origin, ulong.MaxValue);
@@ -108,20 +124,24 @@ internal sealed class RestoreSource(
     {
         if (!context.Settings.HasBackups)
             throw new IOException("the data that was set aside is not usable on this node, and there are no backups");
+        // The history of this node's own copy, if it has one, rules out backups from abandoned timelines.
         var ownHistory = LocalWal.ReadHistoryIn(paths.Wal, facts.Known.End.Timeline) is { } text
             ? WalText.ParseHistory(text, facts.Known.End with { Lsn = ulong.MaxValue })
             : null;
         var fetched = ChooseBackup(facts.Known.System, ownHistory, MaxBackupEnd) ?? throw NoBackupError();
         var staged = Fetch(fetched);
-        // pgBackRest can read the archive only with data of its database, so a backup is fetched first. The history may
-        // then rule it out.
+        // pgBackRest can read the archive only with data of its database, so a backup had to be fetched first. The
+        // history in the archive may rule that backup out, so choose again. From here on, the backup that is searched
+        // may differ from the one that is staged.
         var control = ControlFile.Read(paths with { Data = staged.Data });
         var history = FindHistory(staged, control, BackupLabel.ReadStart(staged.Data));
         var backup = ChooseBackup(control.System, history.Forks, MaxBackupEnd) ?? throw NoBackupError();
+        // A search may stop at this LSN, because the search from a newer backup has covered the WAL after it.
         var until = ulong.MaxValue;
         while (true)
         {
             var prepared = CreateSearch(staged, control, history, backup.Origin ?? OriginOf(staged), until);
+            // A search that has read nothing yet ends at the start of the backup.
             var start = prepared.Search.End;
             if (BackupLabel.HistoryContains(history.Forks, start)) SearchWal(prepared);
             if (prepared.Search.HasTarget)
@@ -134,6 +154,7 @@ internal sealed class RestoreSource(
             }
             else
             {
+                // The operator's command lists no backups, so an older one must be fetched before it can be searched.
                 fetched = FetchOlder(backup, start, staged);
                 backup = fetched;
             }
@@ -158,9 +179,13 @@ internal sealed class RestoreSource(
             throw new IOException($"{NoBackupError().Message}: {fault.Message}");
         }
 
+        // The command may have returned the same backup again, in which case there is no older one.
         return BackupLabel.ReadStart(staged.Data).IsBehind(start) ? older : throw NoBackupError();
     }
 
+    /// <summary>
+    /// Chooses a backup that can lead to the goal and ends by <paramref name="endsBy"/>; null if there is none.
+    /// </summary>
     private BaseBackup? ChooseBackup(ulong system, TimelineHistory? history, ulong endsBy) =>
         _backups.Choose(_goal.Time, system, history, mayBeForeign: !facts.Known.IsAbandoned, endsBy);
 
@@ -191,6 +216,9 @@ internal sealed class RestoreSource(
                 + $"see 'pgbackrest --stanza={context.Options.Stanza} info'");
     }
 
+    /// <summary>
+    /// Reads from a fetched backup where its replay begins and, for a backup of a standby, where it becomes consistent.
+    /// </summary>
     private ReplayOrigin OriginOf(StagedData staged) => new(
         BackupLabel.ReadStart(staged.Data),
         BackupLabel.IsFromStandby(staged.Data)
@@ -204,12 +232,15 @@ internal sealed class RestoreSource(
     private WalPosition FindKnownEnd(ControlFile control)
     {
         if (control.System != facts.Known.System) return default;
+        // The timeline is zero if no copy has data.
         if (facts.Known.End.Timeline != 0) return facts.Known.End;
         if (facts.Archived is not { } range || !WalFolder.IsSegment(range.To)) return default;
+        // The first eight digits of a segment's name are its timeline.
         var timeline = (int)WalText.ParseHex(range.To[..8]);
         return new WalPosition(timeline, range.EndLsn(control.SegmentSize));
     }
 
+    /// <summary>Finds the sequence of timelines along which the WAL is replayed from that start.</summary>
     private RestoreHistory FindHistory(StagedData staged, ControlFile control, WalPosition start)
     {
         if (facts.Known.IsAbandoned && control.System != facts.Known.System)
@@ -220,14 +251,16 @@ internal sealed class RestoreSource(
         return RestoreHistory.Find(
             archive, control, FindKnownEnd(control), facts.Known.IsAbandoned, start, time, ReadLocal);
 
-        // A history file does not identify its database, and the set-aside folders may hold files of another one.
+        // Returns the text of a timeline's history file from the first place that has it, or null. A history file does
+        // not identify its database, so the files of the nodes count only if the present database is being restored.
         string? ReadLocal(int timeline)
         {
             if (isPresentDatabase && LocalWal.ReadHistoryIn(paths.Wal, timeline) is { } current) return current;
             if (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var place }
                 && LocalWal.ReadHistoryIn(work.Previous.WalIn(place), timeline) is { } setAside)
                 return setAside;
-            if (archive.Fetch(WalFolder.HistoryName(timeline)) is null) return File.ReadAllText(archive.FetchedFile);
+            var isInArchive = archive.Fetch(WalFolder.HistoryName(timeline)) is null;
+            if (isInArchive) return File.ReadAllText(archive.FetchedFile);
             if (LocalWal.ReadHistoryIn(staged.Wal, timeline) is { } inBackup) return inBackup;
             if (!isPresentDatabase) return null;
             return new LocalWal(paths, WalSupply.FolderOf(paths)).FindHistory(timeline)
@@ -256,8 +289,9 @@ internal sealed class RestoreSource(
         var known = FindKnownEnd(control);
         var neededLsn = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : known.Lsn;
         Directory.CreateDirectory(WalSupply.FolderOf(paths));
-        // The segment that the primary still writes must come from this node's stream. Otherwise the check would
-        // pass on a node that cannot get the last records once the other servers have stopped.
+        // Other nodes may deliver only the segments that end by this LSN. The segment that the primary still writes
+        // must come from this node's own stream. Otherwise the check would pass on a node that cannot get the last
+        // records once the other servers have stopped. Nobody writes an abandoned history, so it has no such limit.
         var remoteLimit = facts.Known.IsAbandoned ? ulong.MaxValue : known.Lsn;
         var remote = RemoteWalOf(control);
         ReadAvailableWal();
@@ -274,7 +308,10 @@ internal sealed class RestoreSource(
             $"before {DatabaseCopyFormatter.FormatLsn(neededLsn)}{DescribeHolder(known)}: {supply.GapDescription}");
         try
         {
-            if (!supply.EndsInPresentData || known == default)
+            // The WAL has run out before the target. That is its true end if it reached a known position and ended in
+            // this node's own copy. In any other case the archive might have more, behind a gap or an outage.
+            var isEndKnown = known != default;
+            if (!supply.EndsInPresentData || !isEndKnown)
                 supply.CheckArchiveEnds(archive, history.NewestArchived);
         }
         catch (IOException fault)
@@ -282,9 +319,11 @@ internal sealed class RestoreSource(
             throw MissingWalError(search, $"because {fault.Message}");
         }
 
-        // Without a copy, only a later commit shows that the archive has all commits up to that time.
+        // For a target time, the search has found no later commit. If no copy is left to show where the WAL ends, the
+        // archive may lack the last commits before that time.
         var hasCopy = control.System == facts.Known.System && facts.Known.End.Timeline != 0;
-        if (_goal is { Target: null, Time: not DatabaseGoal.Latest } && !hasCopy)
+        var hasTargetTime = _goal is { Target: null, Time: not DatabaseGoal.Latest };
+        if (hasTargetTime && !hasCopy)
             throw MissingWalError(
                 search, $"before {_goal.FormatRestoreTarget()}, and no copy shows whether commits are missing");
 
@@ -311,6 +350,8 @@ internal sealed class RestoreSource(
 
     private IOException MissingWalError(TargetSearch search, string why)
     {
+        // Suggest the furthest point that can be reached. It is named by the time of its last commit if there is one,
+        // and if the goal is a time or the set-aside data. Otherwise it is named by its LSN.
         var remedy = search.BestStop switch
         {
             null => "",

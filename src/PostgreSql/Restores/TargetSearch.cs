@@ -8,13 +8,21 @@ namespace Ocf.PostgreSql;
 /// to that commit, and if there is no later commit it fails. This search instead stops just after the last commit
 /// before the target.
 /// </summary>
+/// <remarks>
+/// The goal's <c>Target</c> is an LSN, a transaction, a restore point, or <c>SetAside</c>, which returns to the data
+/// that the last restore has replaced and replays all its WAL. A null <c>Target</c> means that the goal is its
+/// <c>Time</c>. A restore point never finishes the search, because the last one of that name counts.
+/// </remarks>
 /// <param name="endLsn">
 /// The LSN at which the search ends, because a search from a newer backup has covered the rest.
 /// </param>
 /// <param name="version">The major version of PostgreSQL.</param>
 internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong endLsn, int version)
 {
+    /// <summary>The time of the last commit that was read, in microseconds since 1970; zero if there is none.</summary>
     private long _lastCommit;
+
+    /// <summary>Whether the target restore point has been seen since the data became consistent.</summary>
     private bool _hasRestorePoint;
 
     /// <summary>Where the last record that was read begins, so that more WAL can be read later.</summary>
@@ -25,11 +33,14 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     /// <summary>The end of the WAL that was read.</summary>
     public WalPosition End { get; private set; } = origin.Start;
 
-    /// <summary>The LSN at which the data becomes consistent; null until the search has reached it.</summary>
+    /// <summary>
+    /// The end of the record with which the data became consistent; null until the search has read that record.
+    /// </summary>
     public ulong? ConsistentAt { get; private set; }
 
     /// <summary>
-    /// The best end of the replay so far, with the last commit before it. Null before the data is consistent.
+    /// The best end of the replay so far, and the time of the last commit before it. Null before the data is
+    /// consistent.
     /// </summary>
     public (WalPosition End, long LastCommit)? BestStop { get; private set; }
 
@@ -38,6 +49,7 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
 
     public ReplayDemands Demands { get; } = new();
 
+    /// <summary>Whether the last record that was added is the target, or lies after it.</summary>
     public bool HasPassedTarget { get; private set; }
 
     /// <summary>Whether <see cref="BestStop"/> is the target, provided that no WAL is missing.</summary>
@@ -57,16 +69,25 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     /// <summary>Processes the next record of the WAL.</summary>
     public void Add(WalRecord record)
     {
-        HasPassedTarget = IsAfterTarget(record);
-        IsFinished = HasPassedTarget || record.Start >= endLsn;
-        if (IsFinished) return;
+        // A record after the target, or in the part of the WAL that another search has covered, is not replayed.
+        var isAfterTarget = IsAfterTarget(record);
+        if (isAfterTarget || record.Start >= endLsn)
+        {
+            HasPassedTarget = isAfterTarget;
+            IsFinished = true;
+            return;
+        }
+
         LastRecordLsn = record.Start;
         End = record.End;
         Demands.Add(record);
         if (record.IsCommit) _lastCommit = record.TransactionTime ?? 0;
 
         var wasConsistent = ConsistentAt is not null;
-        var reachesConsistency = record.End.Lsn >= origin.ConsistentAt || record.EndedBackupStart == origin.Start.Lsn;
+        // The origin may state the LSN that makes the data consistent. Otherwise that LSN is null, the comparison is
+        // false, and the data becomes consistent with the record that marks the end of this backup.
+        var reachesStatedLsn = record.End.Lsn >= origin.ConsistentAt;
+        var reachesConsistency = reachesStatedLsn || record.EndedBackupStart == origin.Start.Lsn;
         if (reachesConsistency) ConsistentAt ??= End.Lsn;
         if (ConsistentAt is not null)
         {
@@ -75,10 +96,12 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
             if (IsTargetRestorePoint(record)) _hasRestorePoint = true;
         }
 
-        IsFinished = IsTarget(record);
-        HasPassedTarget = IsFinished;
+        var isTarget = IsTarget(record);
+        HasPassedTarget = isTarget;
+        IsFinished = isTarget;
     }
 
+    /// <summary>Whether the record begins at or after the target LSN, or has a time after the goal's time.</summary>
     private bool IsAfterTarget(WalRecord record) => goal.Target is { Kind: RestoreTargetKind.Lsn } target
         ? record.Start >= target.Number
         : record.TransactionTime > goal.Time;
@@ -98,7 +121,10 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     private bool IsTargetRestorePoint(WalRecord record) =>
         goal.Target is { Kind: RestoreTargetKind.RestorePoint } target && record.RestorePointName == target.Name;
 
-    /// <summary>Whether the replay may end after this record. A null target means that the goal is a time.</summary>
+    /// <summary>
+    /// Whether the replay may end after this record. A restore to a time ends only after a record that has a time, such
+    /// as a commit, unless it replays all WAL.
+    /// </summary>
     private bool MayStopAt(WalRecord record) => goal.Target?.Kind switch
     {
         null => goal.TakesAllWal || record.TransactionTime is not null,

@@ -9,6 +9,10 @@ namespace Ocf.PostgreSql;
 /// are kept in a folder, from which the server copies them.
 /// </summary>
 /// <param name="control">The control file of the data on which the WAL is replayed.</param>
+/// <remarks>
+/// A segment's "number" is its position in the WAL divided by the segment size. Its "name" also has a timeline, so a
+/// segment in which the history forks has several names. A fetch returns null on success, and otherwise a "refusal".
+/// </remarks>
 internal sealed class WalSupply(ServerPaths paths, ControlFile control, TimelineHistory history, LocalWal local)
 {
     /// <summary>How many timelines above the newest known one are probed for a continuation of the WAL.</summary>
@@ -21,11 +25,13 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
 
     private readonly string _folder = FolderOf(paths);
     private readonly ulong _segmentSize = control.SegmentSize;
+
+    /// <summary>The names of the segments that came from local files, because the archive lacked them.</summary>
     private readonly SortedSet<string> _unarchived = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// The segment that was requested last: its number, why the archive did not deliver it, and the local file that was
-    /// used instead.
+    /// The segment that was requested last: its number, why the archive did not deliver it (null if it did), and the
+    /// local file that was used instead (null if none was).
     /// </summary>
     private (ulong Number, ArchiveRefusal? Refusal, string? LocalFile) _lastRequest;
 
@@ -38,9 +44,10 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>Why there is no more WAL, as a part of a message.</summary>
     public string GapDescription => _lastRequest switch
     {
-        (_, null, _) => $"{NamesOf(_lastRequest.Number)[0]} in the archive is damaged",
-        (_, { } refusal, null) => $"no running copy has {refusal.Name}, and the archive does not give it ({refusal})",
-        (_, { } refusal, _) =>
+        { Refusal: null } => $"{NamesOf(_lastRequest.Number)[0]} in the archive is damaged",
+        { Refusal: { } refusal, LocalFile: null } =>
+            $"no running copy has {refusal.Name}, and the archive does not give it ({refusal})",
+        { Refusal: { } refusal } =>
             $"this node has only a part of {refusal.Name}, and the archive does not give it ({refusal})",
     };
 
@@ -63,7 +70,10 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
             throw new IOException(shortage);
     }
 
-    /// <summary>The segments in which the next record of the search may lie, if they end by that position.</summary>
+    /// <summary>
+    /// Returns the names of the segments in which the next record of the search may lie: the one in which the search
+    /// has ended, and the one that was requested last. Leaves out a segment that does not end by the limit.
+    /// </summary>
     public IEnumerable<string> NamesAtEndOf(TargetSearch search, ulong limit)
     {
         ulong[] numbers = [search.End.Lsn / _segmentSize, _lastRequest.Number];
@@ -73,6 +83,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>Gives the search the records that it has not seen, until it has finished or the WAL ends.</summary>
     public void Feed(TargetSearch search, ArchiveReader archive)
     {
+        // The search resumes at the last record that it has seen, which must not be added twice.
         var lastSeenLsn = search.LastRecordLsn;
         using var reader = new WalReader(_folder, control, history, number => ProvideSegment(number, archive));
         foreach (var record in reader.ReadRecords(search.ResumeLsn).Where(each => each.Start != lastSeenLsn))
@@ -90,16 +101,27 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     public void CheckArchiveEnds(ArchiveReader archive, int newestTimeline)
     {
         if (_lastRequest.Refusal is not { } first) throw new IOException(GapDescription);
+        List<ArchiveRefusal> refusals = [first];
+
+        // A later segment in the archive would show a gap. Probe at growing distances, and wherever the history forks.
         var forks = history.Ends.SkipLast(1).Select(end => end.Lsn / _segmentSize)
             .Where(number => number > _lastRequest.Number);
-        List<ArchiveRefusal> refusals = [first];
         var laterNumbers = LookAhead.Select(step => _lastRequest.Number + step).Union(forks);
         foreach (var name in laterNumbers.Select(each => NamesOf(each)[0]))
-            refusals.Add(
-                archive.Fetch(name) ?? throw new IOException($"{GapDescription}, although it has the later {name}"));
+        {
+            if (archive.Fetch(name) is not { } refusal)
+                throw new IOException($"{GapDescription}, although it has the later {name}");
+            refusals.Add(refusal);
+        }
+
+        // The WAL may also continue on a new timeline whose history file has not reached the archive.
         foreach (var name in NamesAtEndAbove(newestTimeline))
-            refusals.Add(archive.Fetch(name)
-                ?? throw new IOException($"the archive has {name}, and lacks {name[..8]}.history"));
+        {
+            if (archive.Fetch(name) is not { } refusal)
+                throw new IOException($"the archive has {name}, and lacks {name[..8]}.history");
+            refusals.Add(refusal);
+        }
+
         archive.CheckAreAbsent(refusals);
         // An archive that is down refuses everything alike, so check that it still delivers a file that it has.
         if (_lastArchived is not null && archive.Fetch(_lastArchived) is { } outage)
@@ -135,7 +157,10 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
             + "|| exit 126";
     }
 
-    /// <summary>The complete segments before that position which the archive lacks.</summary>
+    /// <summary>
+    /// Returns the paths of the complete segments before that position which the archive lacks. Names are compared
+    /// without their first eight digits, which are the timeline.
+    /// </summary>
     public IEnumerable<string> UnarchivedBefore(WalPosition end) => _unarchived
         .Where(name => string.CompareOrdinal(name[8..], WalFolder.GetSegmentSuffix(end.Lsn, _segmentSize)) < 0)
         .Select(PathOf).Where(File.Exists);
@@ -155,10 +180,11 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     private string[] NamesOf(ulong number)
     {
         var start = number * _segmentSize;
+        // Skip the timelines that end before the segment, and stop with the first that reaches the segment's end.
         var fromStart = history.Ends.SkipWhile(end => end.Lsn <= start).ToList();
         var count = fromStart.FindIndex(end => end.Lsn >= start + _segmentSize) + 1;
-        return [.. fromStart.Take(count).Reverse()
-            .Select(end => ArchivedRange.NameOf(end with { Lsn = start }, _segmentSize))];
+        var newestFirst = fromStart.Take(count).Reverse();
+        return [.. newestFirst.Select(end => ArchivedRange.NameOf(end with { Lsn = start }, _segmentSize))];
     }
 
     /// <summary>Puts the segment with that number into the restore's folder, from the archive or this node.</summary>
@@ -176,12 +202,13 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
             return;
         }
 
-        // If the newest timeline has left nothing, its parent may have the WAL up to the fork.
+        // Look for a local file of the newest timeline. If there is none, an older timeline may have the WAL up to the
+        // fork, in the archive or here. A promotion archives the old timeline's last segment as NAME.partial.
         foreach (var name in names)
         {
-            if (name != names[0]
-                && (TryFetch(name, name, archive) is null || TryFetch($"{name}.partial", name, archive) is null))
-                return;
+            var isOlderTimeline = name != names[0];
+            if (isOlderTimeline && TryFetch(name, name, archive) is null) return;
+            if (isOlderTimeline && TryFetch($"{name}.partial", name, archive) is null) return;
             if (local.FindSegment(name, control) is not { } file) continue;
             CopyLocalSegment(file, name);
             _lastRequest.LocalFile = file;
@@ -213,6 +240,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         using var source = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
         using var copy = File.Create(PathOf(name));
         source.CopyTo(copy);
+        // Writing nothing only syncs the file.
         DurableFile.Write(copy, content: []);
     }
 }

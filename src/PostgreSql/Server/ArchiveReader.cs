@@ -24,7 +24,9 @@ internal sealed record ArchiveRefusal(string Name, int ExitCode, string Output)
 internal sealed partial class ArchiveReader(
     ServerPaths paths, ServerOptions options, string data, string folder, CancellationToken cancellation)
 {
-    /// <summary>A forced promotion skips 32 timelines, of which the archive has no history.</summary>
+    /// <summary>
+    /// How many timelines in a row may lack a history file before the search ends. A forced promotion skips 32.
+    /// </summary>
     private const int MaxSkippedTimelines = 40;
 
     /// <summary>PostgreSQL treats a higher exit code as a failure of the command itself.</summary>
@@ -39,6 +41,7 @@ internal sealed partial class ArchiveReader(
     /// <returns>Null if the archive has delivered the file; otherwise its refusal.</returns>
     public ArchiveRefusal? Fetch(string name)
     {
+        // The archive is read with pgBackRest if a stanza is configured, and otherwise with the restore command.
         if (options is { Stanza: "", RestoreCommand: "" })
             return new ArchiveRefusal(name, ExitCode: 1, "no archive is configured");
         var output = Path.Combine(Directory.CreateDirectory(folder).FullName, "output");
@@ -79,6 +82,7 @@ internal sealed partial class ArchiveReader(
     /// <exception cref="IOException">One of those files may be in the archive, and cannot be fetched.</exception>
     public void CheckAreAbsent(List<ArchiveRefusal> refusals)
     {
+        // An absent file is refused like most of the others: with the same exit code, and with the same output.
         var failed = refusals.Find(IsError)
             ?? FindOutlier(refusals, each => $"{each.ExitCode}")
             ?? FindOutlier(refusals, NormalizedOutputOf);
@@ -120,6 +124,7 @@ internal sealed partial class ArchiveReader(
             Fetch(refusal.Name) is not { } again || answerOf(again) != majority;
     }
 
+    /// <summary>Matches pgBackRest's warning about a repository, such as <c>repo1: [FileOpenError]</c>.</summary>
     [GeneratedRegex(@"repo\d+: \[\w+Error\]")]
     private static partial Regex RepositoryErrorPattern();
 

@@ -23,7 +23,10 @@ internal sealed class CopyContext(string[] variables)
 
     public DatabaseSettings Settings => field ??= DatabaseSettings.Read(Parameter, out _);
 
-    /// <summary>The nodes that may hold a copy. <c>OCF_NODES</c> lists each as its id, name and addresses.</summary>
+    /// <summary>
+    /// The nodes that may hold a copy. <c>OCF_NODES</c> lists all nodes, separated by spaces, each in the form
+    /// <c>ID,NAME,ADDRESS,...</c>.
+    /// </summary>
     public CopyNode[] Nodes => field ??=
     [
         .. from node in (GetVariable("OCF_NODES") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
@@ -35,6 +38,7 @@ internal sealed class CopyContext(string[] variables)
     /// <summary>The local node; null if it is not among <see cref="Nodes"/>.</summary>
     public CopyNode? Self => Array.Find(Nodes, each => each.Name == Parameter("CRM_meta_on_node"));
 
+    /// <summary>Whether the action is repeated at an interval, as a monitor is and a probe is not.</summary>
     public bool IsRecurring => Parameter("CRM_meta_interval") is not (null or "0");
 
     public TimeSpan ActionTimeout =>
@@ -55,6 +59,7 @@ internal sealed class CopyContext(string[] variables)
     public CopyContext WithPlace(ServerPlace place) =>
         new([.. place.Parameters.Select(parameter => $"OCF_RESKEY_{parameter}"), .. variables]);
 
+    /// <summary>Returns the value of a resource parameter; null if it is unset or empty.</summary>
     public string? Parameter(string name) => GetVariable($"OCF_RESKEY_{name}");
 
     public NodeSet NodesWhere(Func<string, bool> matchesName) =>

@@ -46,6 +46,7 @@ internal static partial class Disks
         const int onlyPath = 0x200000;
         path = NearestExistingFolder(path);
         var descriptor = Libc.Open(path, onlyPath | Libc.CloseOnExec);
+        // The descriptor's fdinfo has a line with the id of its mount.
         var mount = ServerFiles.Read($"/proc/self/fdinfo/{descriptor}").Split('\n')
             .FirstOrDefault(each => each.StartsWith("mnt_id", StringComparison.Ordinal), "");
         _ = Libc.Close(descriptor);
@@ -54,21 +55,28 @@ internal static partial class Disks
 
     /// <summary>Checks that each file system has room for the sum of what its folders need.</summary>
     /// <returns>A message about a file system that is too small; null if none is.</returns>
-    public static string? FindShortage(params IEnumerable<(string Folder, long Bytes)> needs) => (
-        from need in needs
-        group need by MountOf(need.Folder).Device into shared
-        let folder = shared.MaxBy(each => each.Bytes).Folder
-        let disk = new DriveInfo(NearestExistingFolder(folder))
-        let bytes = shared.Sum(each => each.Bytes)
-        // ZFS and Btrfs compress, so a copy may fit although its files are larger than the free space.
-        where bytes > disk.AvailableFreeSpace && disk.DriveFormat is not ("zfs" or "btrfs")
-        select $"{folder} needs {(bytes >> 20) + 1} MB of space, and has {disk.AvailableFreeSpace >> 20} MB: "
-            + "make room there").FirstOrDefault();
+    public static string? FindShortage(params IEnumerable<(string Folder, long Bytes)> needs)
+    {
+        foreach (var needsOnDevice in needs.GroupBy(need => MountOf(need.Folder).Device))
+        {
+            // The message names the folder that needs the most.
+            var folder = needsOnDevice.MaxBy(each => each.Bytes).Folder;
+            var disk = new DriveInfo(NearestExistingFolder(folder));
+            var bytes = needsOnDevice.Sum(each => each.Bytes);
+            // ZFS and Btrfs compress, so a copy may fit although its files are larger than the free space.
+            if (bytes > disk.AvailableFreeSpace && disk.DriveFormat is not ("zfs" or "btrfs"))
+                return $"{folder} needs {(bytes >> 20) + 1} MB of space, and has {disk.AvailableFreeSpace >> 20} MB: "
+                    + "make room there";
+        }
+
+        return null;
+    }
 
     /// <summary>The fullest of the copy's file systems, with a warning unless it has enough room.</summary>
     public static (DiskRoom Room, string? Warning) MeasureRoom(ServerPaths paths)
     {
         var folders = ServerFiles.ListEntries(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data);
+        // The values of DiskRoom are ordered from enough to full, so the maximum is the worst.
         var (folder, space) = folders
             .Select(each => (Folder: each, Space: FileSpace.Measure(NearestExistingFolder(each))))
             .MaxBy(each => ClassifyRoom(each.Space));
@@ -90,7 +98,9 @@ internal static partial class Disks
 
     public static void Link(string from, string to) => ThrowIfFailed(CreateHardLink(from, to), from, "linked", to);
 
-    /// <summary>Makes changes to the folder's entries durable.</summary>
+    /// <summary>
+    /// Makes changes to the folder's entries durable. <c>SyncEntry</c> syncs the parent of a path, so any name will do.
+    /// </summary>
     public static void Sync(string folder) => DurableFile.SyncEntry(Path.Combine(folder, "any"));
 
     public static void RemoveIfEmpty(string folder)

@@ -30,6 +30,7 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
 
     private string? FindMemoryShortage()
     {
+        // With huge_pages on, the server does not start without them. The kernel's counts are of the default page size.
         if (IsOn("huge_pages") && _settings.ValueOf("huge_page_size") is null)
         {
             var pages = ParseLeadingNumber(readSetting("shared_memory_size_in_huge_pages"));
@@ -41,7 +42,8 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
         }
 
         var neededMegabytes = ParseLeadingNumber(readSetting("shared_memory_size"));
-        // The limit of strict overcommit does not count huge pages, which the server tries first.
+        // Under strict overcommit the kernel grants no more than CommitLimit. That limit leaves out huge pages, which
+        // the server tries first, so it is used only on a machine that has none.
         var isStrict = ServerFiles.ReadIfAccessible("/proc/sys/vm/overcommit_memory").Trim() == StrictOvercommit
             && ReadMemInfo("HugePages_Total") == 0;
         var availableMegabytes = (isStrict ? ReadMemInfo("CommitLimit") : ReadMemInfo("MemTotal")) >> 10;

@@ -9,6 +9,12 @@ namespace Ocf.PostgreSql;
 /// Controls the PostgreSQL server of a keeper: starts, stops and promotes it, writes and reloads its settings, and
 /// holds a session to it. Only one thread may use it at a time.
 /// </summary>
+/// <remarks>
+/// Settings take effect in three steps: the keeper sets properties such as <see cref="Rule"/>, <see cref="TryApply"/>
+/// writes them to a file and signals a reload, and a session shows that the server has loaded them. They are then "in
+/// force". A "limit" is a setting such as <c>max_connections</c>, which must be at least as high on a standby as it was
+/// on its primary; see <see cref="ServerLimits"/>.
+/// </remarks>
 internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyContext> context) : IDisposable
 {
     /// <summary>A server that answers nothing for this long has failed.</summary>
@@ -16,10 +22,19 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
 
     private const string PasswordLinkPrefix = "pgpass.stream-";
 
-    private static readonly TimeSpan ReloadTimeout = TimeSpan.FromSeconds(1), ReloadPause = TimeSpan.FromSeconds(5);
+    /// <summary>How long <see cref="TryApply"/> waits for a session to show the reloaded settings.</summary>
+    private static readonly TimeSpan ReloadTimeout = TimeSpan.FromSeconds(1);
+
+    /// <summary>The time after which a reload that had no effect is repeated.</summary>
+    private static readonly TimeSpan ReloadPause = TimeSpan.FromSeconds(5);
 
     private readonly Postmaster _postmaster = new(paths);
-    private readonly Stopwatch _sinceReload = new(), _sinceShutdown = new();
+    private readonly Stopwatch _sinceReload = new();
+
+    /// <summary>Runs only while the server has shut down, and its postmaster is left for the archiver's sake.</summary>
+    private readonly Stopwatch _sinceShutdown = new();
+
+    /// <summary>The settings that are in the file; null before the first write, and after one that failed.</summary>
     private ServerSettings? _written;
 
     /// <summary>The command-line arguments that raise a standby's limits to those of its primary.</summary>
@@ -28,8 +43,20 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <summary>A random value in the written settings, by which a session shows that they are loaded.</summary>
     private string _stamp = "";
 
-    private string _rulesFile = "", _upstream = "", _passwordFile = "";
-    private bool _isInForce, _wasReady;
+    /// <summary>The path of the <c>pg_hba.conf</c> that the server was started with.</summary>
+    private string _rulesFile = "";
+
+    /// <summary>The connection string of the server to stream from; empty for none.</summary>
+    private string _upstream = "";
+
+    /// <summary>The present attachment's link to the password file; see <see cref="Attach"/>.</summary>
+    private string _passwordFile = "";
+
+    /// <summary>Whether a session has shown the settings since they were last written.</summary>
+    private bool _isInForce;
+
+    /// <summary>Whether the server has accepted connections since its start.</summary>
+    private bool _wasReady;
 
     /// <summary>The process id of the postmaster; zero if none was started.</summary>
     private int _processId;
@@ -37,6 +64,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public ServerSessions Sessions => field ??= new(_postmaster, (timeout, isForReplication) =>
         SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication));
 
+    /// <summary>The operator's settings, from this node's files and the cluster file.</summary>
     public OperatorSettings OwnSettings { get; } = new(paths, () => context().Options);
 
     public CopyContext Context => context();
@@ -198,6 +226,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
             throw new IOException($"the server does not end its recovery; see {paths.Log}");
         EnsureStandbySignal();
 
+        // The server deletes standby.signal when it ends its recovery.
         bool HasEndedRecovery() => IsReady() && !File.Exists(paths.InData("standby.signal"))
             && Query("select pg_is_in_recovery()") is [["f"]];
     }
@@ -208,6 +237,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public void ShutDown(TimeSpan cleanStopTimeout)
     {
         Dispose();
+        // If the postmaster outlives a clean shutdown, only its archiver is left, which gets a grace period.
         if (_postmaster.TryShutDown(cleanStopTimeout) && _postmaster.Id is not null) _sinceShutdown.Restart();
         else Stop(TimeSpan.Zero);
     }
@@ -244,7 +274,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     }
 
     /// <summary>
-    /// Whether the data of a rewind or a backup needs no more WAL than it has. This needs no session.
+    /// Whether the data of a rewind or a backup needs no more WAL than it has: the server is ready, or it has replayed
+    /// past the end of the backup and has all the WAL that it requires. This needs no session.
     /// </summary>
     public bool IsConsistent() => IsReady()
         || (!File.Exists(paths.InData("backup_label")) && !ControlFile.Read(paths).IsInBackup
@@ -257,7 +288,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     {
         var raised = ServerLimits.GetRaisingArguments(paths);
         var upstream = _upstream;
-        if (!raised.Except(_raisedLimits).Any()) return false;
+        var hasNewArgument = raised.Except(_raisedLimits).Any();
+        if (!hasNewArgument) return false;
         // Of two arguments for one setting the last counts.
         _raisedLimits = [.. _raisedLimits, .. raised];
         Stop(Timeout);
@@ -272,20 +304,26 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public bool TryApply()
     {
         var isNew = _written != DesiredSettings;
+        // Null means that there is no session to ask.
         var areSettingsShown = isNew ? false : ShowsSettings();
-        if (areSettingsShown == false && (isNew || _isInForce || _sinceReload.Elapsed > ReloadPause))
+        // Reload at once if the settings have changed or were lost. Repeat a reload without effect only after a pause.
+        var isReloadDue = isNew || _isInForce || _sinceReload.Elapsed > ReloadPause;
+        if (areSettingsShown == false && isReloadDue)
         {
             // Unchanged settings that were in force, and no longer show, have been overridden by somebody else.
             if (!isNew && _isInForce) OverrideCount++;
             WriteSettings();
             _postmaster.Signal(Postmaster.Reload);
             var hasTimedOut = !Postmaster.WaitFor(IsWaitOver, ReloadTimeout);
+            // A first reload may just be slow, so only a repeated one counts as ignored.
             IgnoresReloads = hasTimedOut && !isNew;
+            // An error in the operator's settings makes the server ignore every reload, so look for one.
             if (areSettingsShown != true) OwnSettings.Check();
         }
 
         if (areSettingsShown != true) return false;
-        // The postmaster answers a ping only after it has signalled all its children. Only a sync rule depends on that.
+        // A sync rule holds only once every server process knows it. The postmaster answers a ping only after it has
+        // passed the reload signal on to all its children. The rule Never acknowledges no commit, and gets no ping.
         if (!_isInForce && Rule != SyncRule.Never) SqlSession.Ping(_postmaster.Socket, Timeout);
         IgnoresReloads = false;
         _isInForce = true;
@@ -360,6 +398,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         if (desired != _written) _stamp = $"{Guid.NewGuid():N}";
         _written = null;
         _isInForce = false;
+        // While the operator's settings have an error, the server reads the last good ones, which were saved.
         if (desired.IncludedFile != OwnSettings.SavedFile) OwnSettings.Write();
         desired.Write(paths, _stamp);
         _written = desired;

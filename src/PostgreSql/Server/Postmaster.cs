@@ -54,7 +54,9 @@ internal sealed class Postmaster(ServerPaths paths)
         get
         {
             var lines = ReadTail(paths.Log);
-            // With logging_collector the rest goes to a file that the server names.
+            // With logging_collector, the server's last line here says that it logs elsewhere from then on. The file
+            // current_logfiles names that place, in a line such as "stderr log/postgresql.log". Lines with " ocf: "
+            // are the agent's own.
             var lastServerLine = Array.FindLast(lines, each => !each.Contains(" ocf: "));
             if (lastServerLine is not null && lastServerLine.Contains("Future log output"))
             {
@@ -105,6 +107,7 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         if (Id is not { } id) return true;
         Signal(FastStop);
+        // A server that a signal has stopped must be continued before it can react.
         Signal(Libc.Continue);
         var waited = Stopwatch.StartNew();
         return WaitFor(HasShutDown, timeout);
@@ -225,6 +228,7 @@ internal sealed class Postmaster(ServerPaths paths)
     /// Whether the process belongs to this server. Its working directory is normally the data directory; if that is new
     /// or was moved, the configuration file in its arguments identifies it.
     /// </summary>
+    /// <remarks>If <paramref name="byFolder"/> is false, only the configuration file counts.</remarks>
     private bool BelongsToServer(int process, bool byFolder = true)
     {
         try

@@ -63,6 +63,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
 
     public string User => ReadValidated(UserParameter, NamePattern().IsMatch, "the name of a user, such as postgres");
 
+    /// <summary>The most WAL that a replication slot keeps for an absent copy, such as <c>4GB</c>.</summary>
     public string SlotSize =>
         ReadValidated(SlotParameter, SizePattern().IsMatch, "a size in MB, GB or TB, such as 4GB");
 
@@ -88,6 +89,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         }
     }
 
+    /// <summary>The name of pgBackRest's configuration for this database; empty if pgBackRest is not used.</summary>
     public string Stanza =>
         ReadValidated(StanzaParameter, text => text == "" || NamePattern().IsMatch(text), "a name, such as main");
 
@@ -128,6 +130,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         // Reading a property validates its parameter.
         _ = (Version, Programs, Data, Config, Port, User, SlotSize, Clients);
         _ = (Wal, Stanza, RestoreCommand, BackupCommand, SslMode);
+        // The agent writes some server settings itself, and the operator must not set those.
         if (ServerSettings.ParseSettingNames(Settings).FirstOrDefault(ServerSettings.IsOwned) is { } reservedName)
             throw new AgentException(
                 AgentError.NotConfigured,
@@ -147,6 +150,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
     /// <summary>Returns the normalized path; null if the parameter is not set.</summary>
     private string? ReadPath(ResourceParameter parameter)
     {
+        // The pattern accepts an empty text, or a slash with at least one more character.
         var path = ReadValidated(
             parameter, text => text is "" or ['/', _, ..] && !text.Any(char.IsControl), "an absolute path");
         return path == "" ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));

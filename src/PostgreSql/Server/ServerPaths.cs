@@ -7,6 +7,10 @@ namespace Ocf.PostgreSql;
 /// The locations of a PostgreSQL server's programs and files. They come from the resource's parameters, or else from
 /// the standard installation layouts of Debian and Red Hat.
 /// </summary>
+/// <remarks>
+/// A "layout" is the pair of program folder and data directory that one distribution uses for one major version, such
+/// as <c>/usr/lib/postgresql/16/bin</c> and <c>/var/lib/postgresql/16/main</c>.
+/// </remarks>
 /// <param name="Programs">The folder of the executables.</param>
 /// <param name="Data">The data directory.</param>
 /// <param name="Config">The operator's <c>postgresql.conf</c>.</param>
@@ -65,6 +69,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         // If the data directory has no version file, look for one in the agent's folder.
         var version = ReadVersionFile(data) ?? ReadVersionFile(data + ".ocf");
         var owningLayout = layouts.Find(each => each.Paths.Data == data).Paths;
+        // A search that finds no layout returns a default tuple, whose Paths is null.
         // Prefer the layout that owns the data directory, then one of the data's version, then the newest.
         programs = options.Programs ?? owningLayout?.Programs
             ?? layouts.Find(each => Matches(each.Version, version)).Paths?.Programs
@@ -100,8 +105,8 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             throw new AgentException(
                 AgentError.NotInstalled, $"{Programs} lacks {missingProgram}: install it, or correct 'bindir'");
         var installedVersion = QueryProgramVersion(new ServerPrograms(this));
-        if (installedVersion is >= OldestVersion and { } version
-            && (requiredVersion is null || requiredVersion == version)) return version;
+        var isRequiredVersion = requiredVersion is null || requiredVersion == installedVersion;
+        if (installedVersion is >= OldestVersion and { } version && isRequiredVersion) return version;
         throw new AgentException(
             AgentError.InvalidHere,
             $"{Programs} has PostgreSQL {installedVersion}: install version "
@@ -166,6 +171,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     private static string? FindOriginalConfig(string data)
     {
         var paths = new ServerPaths(Programs: "", data, Config: "");
+        // Once the agent has started this copy, only the file that RememberConfig has written still has the path.
         var config =
             paths.Owner == "" ? FindConfigOfLastStart(data) : ServerFiles.ReadIfAccessible(paths.InHome("config"));
         return File.Exists(config) ? config : null;
@@ -179,6 +185,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     {
         var arguments = ServerFiles.ReadIfAccessible($"{data}/postmaster.opts");
         var folder = Path.TrimEndingDirectorySeparator(FolderArgument().Match(arguments).Groups[1].Value);
+        // Without a config_file argument, the server has read the file in the folder that -D names.
         var config = ConfigArgument().Match(arguments) is { Success: true } match
             ? match.Groups[1].Value
             : $"{folder}/postgresql.conf";
@@ -189,19 +196,22 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     }
 
     /// <summary>
-    /// Returns Debian's configuration file for that data directory, or else the file inside the directory. Release
-    /// 0.4.0 did not follow includes, so a copy that it started with the file in the data directory keeps that file.
+    /// Returns the file under <c>/etc/postgresql</c> that names that data directory, as on Debian, or else the file
+    /// inside the directory.
     /// </summary>
     private static string FindDefaultConfig(string data, string root)
     {
         var configInData = $"{data}/postgresql.conf";
         var wasStartedByAgent =
             File.Exists(configInData) && new ServerPaths(Programs: "", data, configInData).Owner != "";
-        return ListFolders($"{root}/etc/postgresql", "*").SelectMany(each => ListFolders(each, "*"))
-            .Select(each => $"{each}/postgresql.conf")
-            .FirstOrDefault(each => (wasStartedByAgent
-                ? ReadDataDirectoryWithoutIncludes(each)
-                : ReadDataDirectory(each)) == data, configInData);
+        var debianConfigs = ListFolders($"{root}/etc/postgresql", "*").SelectMany(each => ListFolders(each, "*"))
+            .Select(each => $"{each}/postgresql.conf");
+        return debianConfigs.FirstOrDefault(each => ReadConfiguredData(each) == data, configInData);
+
+        // Release 0.4.0 of the agent did not follow includes. If only an included file names the data directory, it
+        // has started the copy with the file inside that directory, and such a copy must keep that file.
+        string? ReadConfiguredData(string config) =>
+            wasStartedByAgent ? ReadDataDirectoryWithoutIncludes(config) : ReadDataDirectory(config);
     }
 
     /// <summary>

@@ -15,7 +15,8 @@ internal sealed partial record ServerProcess(int Id)
     private static readonly TimeSpan WakeTimeout = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// The first word of the process title. Empty for a session, whose title begins with the name of a role.
+    /// The kind of process, such as <c>walreceiver</c>: the first word of its title. Empty for a client's session,
+    /// whose title begins with the name of a role instead.
     /// </summary>
     public string Kind
     {
@@ -84,8 +85,9 @@ internal sealed partial record ServerProcess(int Id)
 
     /// <summary>
     /// Signals the process until it has provably run once through its main loop, and so has left the wait event that it
-    /// was reporting. Sending a signal alone is no proof, since the process may not have been scheduled yet. It must go
-    /// to sleep twice: it reports the event before it sleeps, so the first sleep may still belong to that event.
+    /// was reporting in <c>pg_stat_activity</c>. Sending a signal alone is no proof, since the process may not have
+    /// been scheduled yet. It must go to sleep twice: it reports the event before it sleeps, so the first sleep may
+    /// still belong to that event.
     /// </summary>
     /// <returns>False if the process could not be signalled, or did not go to sleep again in time.</returns>
     public bool TryForceMainLoopPass()
@@ -141,7 +143,10 @@ internal sealed partial record ServerProcess(int Id)
         }
     }
 
-    /// <summary>Matches a process title such as <c>postgres: 15/main: walreceiver streaming 0/3000148</c>.</summary>
+    /// <summary>
+    /// Matches a process title such as <c>postgres: 15/main: walreceiver streaming 0/3000148</c>. The group
+    /// <c>client</c> matches if the title names a client, as <c>[local]</c> or as an address with a <c>(port)</c>.
+    /// </summary>
     [GeneratedRegex(@"^postgres: (.*: )?(?<kind>\w+)(?<client>.*(\[local\]|\(\d+\)))?")]
     private static partial Regex TitlePattern();
 }

@@ -15,8 +15,14 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     private static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(3), LoginTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Stopwatch _sinceProbe = new();
+
+    /// <summary>The keeper's own session; null if none is open.</summary>
     private SqlSession? _session;
+
+    /// <summary>The background attempt to log in; null once its result has been handled.</summary>
     private Task<SqlSession>? _probe;
+
+    /// <summary>The error of the last finished probe; empty if it has succeeded.</summary>
     private string _lastRefusal = "";
 
     /// <summary>
@@ -29,6 +35,7 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
         ? "a login hangs, as when a catalog is locked"
         : _lastRefusal;
 
+    /// <summary>Whether the keeper has a session, and the server is not known to refuse new ones.</summary>
     public bool IsOpen => _session is not null && RefusalReason == "";
 
     /// <summary>Whether at most <c>margin</c> connections are left for unprivileged roles.</summary>
@@ -139,6 +146,10 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
         _session = null;
     }
 
+    /// <summary>
+    /// Runs one probe. A failed ping is only a refusal, until the postmaster has been silent for so long that the
+    /// server counts as ended.
+    /// </summary>
     private SqlSession PingAndConnect()
     {
         var silentSince = _silentSince ??= Stopwatch.GetTimestamp();

@@ -73,6 +73,8 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     {
         new ServerPrograms(paths, cancellation)
             .Run("initdb", "--no-sync", "--wal-segsize=1", "--auth=peer", "-D", trialPaths.Data);
+        // Link the files into the trial's data directory, so that relative paths find them. The file of ALTER SYSTEM is
+        // copied instead, because the limits that the agent has recorded there are removed from it below.
         foreach (var entry in setup.Files)
         {
             var link = trialPaths.InData(Path.GetFileName(entry));
@@ -128,6 +130,7 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
         return (socket.LocalEndPoint as IPEndPoint)?.Port ?? 0;
     }
 
+    /// <summary>Runs the checks that need a session to the trial server. Returns the first error, or null.</summary>
     private static string? CheckInSession(ServerPaths trialPaths, TrialSetup setup)
     {
         try
@@ -180,7 +183,8 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     {
         var messages = serverLog.Select(line => LogMessagePattern().Match(line)).Where(each => each.Success).ToList();
         var fatal = messages.Find(each => each.Groups[1].Value == "FATAL");
-        var cause = fatal?.Value.Contains("contains errors") == true ? messages[0] : fatal;
+        var hasFileErrors = fatal is not null && fatal.Value.Contains("contains errors");
+        var cause = hasFileErrors ? messages[0] : fatal;
         var reason = cause?.Groups[2].Value ?? serverLog.LastOrDefault("the server does not start");
         return setup.ReportsLineNumbers
             ? $"'settings': {FileLocationPattern().Replace(reason, " in line $1")}"

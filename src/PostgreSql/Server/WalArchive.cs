@@ -9,8 +9,17 @@ namespace Ocf.PostgreSql;
 /// the rest, and the next primary archives that. A former primary that returns adds what its successors lacked.
 /// </summary>
 /// <remarks>
-/// An "inherited" file is one that this node archives on behalf of a previous primary. A "pass" is one background run
-/// over the agent's own queue of files; see <see cref="ArchivePass"/>.
+/// There are two queues. The server's own archiver handles the "ready" files. The agent archives the files of its own
+/// <see cref="ArchiveQueue"/>, and a "pass" is one background run over that queue; see <see cref="ArchivePass"/>. An
+/// "inherited" file is one that this node archives on behalf of a previous primary.
+/// <para>
+/// The previous primary may have archived an inherited file already, and many archive commands refuse to overwrite. So
+/// a file that keeps failing while others succeed counts as "refused", and the archive is presumed to have it.
+/// </para>
+/// <para>
+/// WAL file names sort in the order in which the files are written. The archived range ends at <c>To</c>, the first
+/// name that is not archived, so <c>range.EndsBefore(name)</c> means that this file may still need archiving.
+/// </para>
 /// </remarks>
 internal sealed class WalArchive(ServerPaths paths) : IDisposable
 {
@@ -49,6 +58,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
 
     /// <summary>The state of the server's archiver when the last pass started.</summary>
     private ArchiverStatus? _archiverAtPassStart;
+
+    /// <summary>The warning that the last pass has left; null if it had no failure.</summary>
     private string? _passFault;
 
     /// <summary>The timeline for which this primary has set up <c>Range</c>; zero on a standby.</summary>
@@ -67,9 +78,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     public ulong RetainFromLsn { get; private set; }
 
     /// <summary>A warning about the archive for the status; null if there is none.</summary>
-    public string? Fault => _sinceQueueFilled.Elapsed > WarningDelay && _queue.Files is [var first, ..]
-        ? _passFault ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
-        : DescribeRefusedFile() ?? _readBack.Fault;
+    public string? Fault => DescribeWaitingFiles() ?? DescribeRefusedFile() ?? _readBack.Fault;
 
     /// <summary>
     /// Does one round of archive upkeep: updates the archived range, and starts a pass over the queue if files are
@@ -90,9 +99,11 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (isPrimary && reader is not null)
             _readBack.Observe(archiver.Failures, archiver.LastFailed, archiver.LastArchived, archiver.SegmentSize);
         var history = new WalFolder(paths.Wal).ReadHistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
-        if (!isPrimary || _timeline != local.NewestTimeline)
+        var isNewTimeline = _timeline != local.NewestTimeline;
+        if (!isPrimary || isNewTimeline)
         {
-            // The newest timeline is new to this primary, or this copy is a standby: start from the published range.
+            // A standby, and a primary that has just been promoted, start from the published range. Only archive_mode
+            // "on" has a range: with "always", each copy archives for itself.
             Range = archiver.Mode == "on" ? ArchivedRange.Parse(published) : null;
             if (isPrimary && archiver.Mode == "on")
             {
@@ -110,8 +121,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (_pass is not null || _queue.IsEmpty) return;
         // A suspected refusal is confirmed only while other files are archived, and an idle server archives none. So
         // force a segment switch.
-        var needsSegmentSwitch = isPrimary && Range is not null && _queue.ReadyNames is []
-            && _suspectedRefusals.Values.Any(each => each.Union([archiver.Successes]).Count() < RefusalThreshold);
+        var needsSegmentSwitch =
+            isPrimary && Range is not null && _queue.ReadyNames is [] && HasUnconfirmedRefusal(archiver);
         if (needsSegmentSwitch)
             query("begin; select pg_current_xact_id(); commit; select pg_switch_wal()");
         var pass = new ArchivePass(
@@ -143,6 +154,16 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         _cancellation ??= new();
         return _cancellation.Token;
     }
+
+    /// <summary>Whether a suspected file would stay below the threshold even if it failed in the next pass.</summary>
+    private bool HasUnconfirmedRefusal(ArchiverStatus archiver) =>
+        _suspectedRefusals.Values.Any(each => each.Union([archiver.Successes]).Count() < RefusalThreshold);
+
+    /// <summary>Returns a warning if files have waited in the agent's queue for too long, and otherwise null.</summary>
+    private string? DescribeWaitingFiles() =>
+        _sinceQueueFilled.Elapsed > WarningDelay && _queue.Files is [var first, ..]
+            ? _passFault ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
+            : null;
 
     private string? DescribeRefusedFile() => ServerFiles.ListEntries(_queue.RefusedFolder) is [var file, ..]
         ? $"the archive has refused {file}, and may lack it: "
@@ -176,14 +197,17 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     {
         var historyFile = WalFolder.HistoryName(history.End.Timeline);
         var queued = _queue.Files.Select(Path.GetFileName).ToHashSet();
+        // These are the files from before the present timeline, newest first.
         var names = ArchivedRange.NamesBefore(history, segmentSize);
         if (Range is not { } publishedRange || !EndsOnEarlierTimeline(publishedRange))
         {
-            // A crash can leave a complete segment without any status.
+            // Nothing shows what is archived, so go back to the first segment that is missing or marked as done. That
+            // includes segments without any status, which a crash can leave.
             _queue.Inherit(names.Where(WalFolder.IsSegment).TakeWhile(each => HasFile(each) && !_queue.IsDone(each)));
             return new ArchivedRange(historyFile, historyFile, Refused: []);
         }
 
+        // Go back until a file is in the published range, or this copy lacks it. In the first case there is no gap.
         var inherited = names.TakeWhile(each => publishedRange.EndsBefore(each) && HasFile(each)).ToList();
         _queue.Inherit(inherited);
         if (names.ElementAtOrDefault(inherited.Count) is not { } missing || !publishedRange.EndsBefore(missing))
@@ -237,8 +261,9 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private ArchivedRange ExtendRange(
         ArchivedRange range, TimelineHistory history, WalPosition flushed, ulong segmentSize)
     {
-        string[] refused = [.. range.Refused
-            .Union(_suspectedRefusals.Keys.Where(name => _suspectedRefusals[name].Count >= RefusalThreshold))];
+        var newlyRefused = _suspectedRefusals.Keys.Where(name => _suspectedRefusals[name].Count >= RefusalThreshold);
+        string[] refused = [.. range.Refused.Union(newlyRefused)];
+        // A refused file counts as archived, so it does not hold the range back.
         var waiting = _queue.Files.Select(each => Path.GetFileName(each)).Except(refused).Concat(_queue.ReadyNames);
         var waitingAfterRange = waiting
             .Where(each => range.EndsBefore(each) && ArchivedRange.BelongsToHistory(history, segmentSize, each));
@@ -267,14 +292,19 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
             _ => null,
         };
         var suspected = failed.Where(_queue.IsInherited).Select(each => Path.GetFileName(each)).ToList();
+        // If the server's own archiver has failed too, the archive itself is at fault, and no file is suspected.
         if (canReadArchive || _archiverAtPassStart?.Failures != archiver.Failures) suspected.Clear();
         foreach (var name in _suspectedRefusals.Keys.Except(suspected).ToList()) _suspectedRefusals.Remove(name);
+        // Note for each suspected file how many files the server had archived when it failed this time.
         foreach (var name in suspected)
             _suspectedRefusals[name] =
                 [.. _suspectedRefusals.GetValueOrDefault(name, []), _archiverAtPassStart?.Successes ?? ""];
     }
 
-    /// <summary>The settings and counters of the server's own archiver.</summary>
+    /// <summary>
+    /// The settings and counters of the server's own archiver. The mode is <c>archive_mode</c>. The command is empty if
+    /// archiving is off or uses a library. The counters stay text, because they are only compared for equality.
+    /// </summary>
     private sealed record ArchiverStatus(
         string Mode, string Command, ulong SegmentSize, string Successes, string Failures, string LastFailed,
         string LastArchived)

@@ -60,7 +60,9 @@ internal sealed class WalFolder(string path)
     /// <param name="timeline">The last timeline to keep; null for the newest that has WAL here.</param>
     public void DeleteTimelinesAfter(int? timeline)
     {
+        // Without any segment, keep all timelines.
         timeline ??= Segments.Select(ParseTimeline).DefaultIfEmpty(int.MaxValue).Max();
+        // Delete the newest first. Timeline 1 has no history file.
         while (NewestTimeline is > 1 and var newest && newest > timeline)
         {
             File.Delete(

@@ -40,6 +40,8 @@ internal sealed class WalReader(
 
     private readonly byte[] _page = new byte[control.PageSize], _header = new byte[RecordHeaderSize];
     private readonly ulong _segmentSize = control.SegmentSize;
+
+    /// <summary>The open segment file, with its number and the timeline in its name; null if none is open.</summary>
     private (ulong Segment, int Timeline, SafeFileHandle Handle)? _file;
 
     /// <summary>The position of the page that is in <see cref="_page"/>; zero if there is none.</summary>
@@ -62,7 +64,8 @@ internal sealed class WalReader(
         var checkpoint = control.Checkpoint;
         while (ReadRecord(end.Lsn) is { } record)
         {
-            // Each record must point back to the one before it. The checkpoint's own back link is not checked.
+            // Each record must point back to the one before it. For the first record, that predecessor has not been
+            // read, so it is read now to see that it ends at the start. A checkpoint is trusted without this check.
             var isLinked = previousStart is null
                 ? start == checkpoint || RecordEndsAt(record.Previous, start.Lsn)
                 : record.Previous == previousStart;
@@ -70,7 +73,10 @@ internal sealed class WalReader(
             end = new WalPosition(TimelineAt(record.Start), record.End);
             previousStart = record.Start;
         }
-        return new WalEnd(end, Math.Max(_reachedLsn, end.Lsn) - end.Lsn, target.End.Timeline);
+
+        // Whatever was read beyond the last valid record is a torn record, that is, one that was only partly written.
+        var tornBytes = Math.Max(_reachedLsn, end.Lsn) - end.Lsn;
+        return new WalEnd(end, tornBytes, target.End.Timeline);
     }
 
     /// <summary>Returns the records from that position on, as long as each is valid.</summary>
@@ -92,7 +98,7 @@ internal sealed class WalReader(
 
     /// <summary>
     /// Syncs and closes the current segment. A process that was killed may not have flushed what was read, and the
-    /// cluster relies on the reported position being durable.
+    /// cluster relies on the reported position being durable. Segments that a callback provides are not synced.
     /// </summary>
     public void Dispose()
     {
@@ -117,7 +123,11 @@ internal sealed class WalReader(
     {
         _reachedLsn = lsn;
         _body?.ResetWrittenCount();
-        if (!TryLoadPage(lsn) || _file?.Timeline < TimelineAt(lsn)) return null;
+        if (!TryLoadPage(lsn)) return null;
+        // Past a fork, the file of an earlier timeline has WAL that is not a part of the target history.
+        var isPastFork = _file?.Timeline < TimelineAt(lsn);
+        if (isPastFork) return null;
+        // No record can begin at the start of a page that continues a record of the previous page.
         if (lsn == _pageLsn && HasFlag(ContinuationFlag)) return null;
         lsn = Math.Max(lsn, PageDataStart);
         var start = lsn;
@@ -132,8 +142,9 @@ internal sealed class WalReader(
                 if (!TryLoadPage(lsn)) return null;
                 // After a crash the server abandoned its unfinished record, and wrote a new one on this page.
                 if (HasFlag(OverwriteFlag)) return ReadRecord(lsn);
-                if (!HasFlag(ContinuationFlag)
-                    || BitConverter.ToUInt32(_page, RemainingLengthOffset) != length - bytesRead) return null;
+                var continuesThisRecord = HasFlag(ContinuationFlag)
+                    && BitConverter.ToUInt32(_page, RemainingLengthOffset) == length - bytesRead;
+                if (!continuesThisRecord) return null;
                 lsn = PageDataStart;
             }
 
@@ -174,6 +185,7 @@ internal sealed class WalReader(
 
     private bool HasFlag(int flag) => (BitConverter.ToUInt16(_page, FlagsOffset) & flag) != 0;
 
+    /// <summary>Returns the timeline on which the target history has written that position.</summary>
     private int TimelineAt(ulong lsn)
     {
         var index = target.Ends.Count - 1;

@@ -101,6 +101,7 @@ internal readonly record struct WalRecord(
         var flags = BitConverter.ToUInt32(data[sizeof(long)..]);
         long offset = sizeof(long) + sizeof(uint);
         if ((flags & hasDatabase) != 0) offset += 2 * sizeof(uint);
+        // The item sizes are those of PostgreSQL's structures. Version 18 has widened the item for statistics.
         // Each list that is present is a four-byte count, followed by that many items.
         (uint Flag, int ItemBytes)[] lists =
         [
