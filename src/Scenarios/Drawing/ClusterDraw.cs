@@ -15,7 +15,9 @@ public sealed record ClusterDraw(
 
     private static readonly ClusterDraw Default = new(LeastNodes: 1, MaxNodes);
 
-    /// <summary>Whether the swarm features of all slices are generated, including workloads and steps.</summary>
+    /// <summary>
+    /// Whether the swarm features of all parts of Ocf are drawn too, which add workloads and steps to the scenario.
+    /// </summary>
     public bool HasEverything { get; init; }
 
     /// <summary>Whether even seeds use a reference architecture instead of a generated cluster.</summary>
@@ -32,7 +34,7 @@ public sealed record ClusterDraw(
         {
             HasDependencies = HasDependencies || variant == 2, HasAllObjects = HasAllObjects || variant == 3,
         };
-        // Pairs are the most common clusters, and have rules of their own.
+        // Pairs are the most common clusters, and have rules of their own, so one cluster in three is made a pair.
         var isPair = LeastNodes <= 2 && MostNodes >= 2 && random.OneOf(false, true, false);
         return new ClusterGenerator(choices, shape).Draw(isPair);
     }
@@ -67,6 +69,8 @@ public sealed record ClusterDraw(
         };
         drawnSection.Finish();
         if (nodes is null) return settings;
+
+        // The value is one number, or a range such as "1..9".
         var bounds = nodes.Value.Split("..");
         if (bounds.Length <= 2 && int.TryParse(bounds[0], out var minNodes)
             && int.TryParse(bounds[^1], out var maxNodes)

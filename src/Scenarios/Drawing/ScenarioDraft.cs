@@ -14,13 +14,15 @@ internal sealed class ScenarioDraft
 
     private readonly List<Feature> _features = [];
 
-    // The random stream of the feature that is being added.
+    // The random stream of the feature that is being added. The constructor replaces it for each feature, so that the
+    // draws of one feature do not shift those of another.
     private readonly RandomSource _random;
 
     /// <param name="file">A scenario whose cluster has already been generated.</param>
     public ScenarioDraft(YamlMapping file, IChoices choices, IReadOnlyList<Feature> features)
     {
         File = file;
+        // Each step must be a 'chaos' that leaves its kinds of fault ('mix', 'beyond') and its ending ('then') open.
         MayChooseFaults = file.ItemsOf("steps").All(step => (step as YamlMapping)?.Find("chaos") is YamlMapping chaos
             && (chaos.Find("mix") ?? chaos.Find("beyond") ?? chaos.Find("then")) is null);
         var nodes = GetSection(Cluster, "nodes").Entries;
@@ -49,6 +51,7 @@ internal sealed class ScenarioDraft
     /// <summary>Whether the file's steps let the generator choose the kinds of fault and what follows them.</summary>
     public bool MayChooseFaults { get; }
 
+    /// <summary>The names of the nodes that are not remote.</summary>
     public string[] Members { get; }
 
     /// <summary>The members, and then the remote nodes.</summary>
@@ -58,6 +61,7 @@ internal sealed class ScenarioDraft
 
     /// <summary>
     /// Whether the cluster has the options of <see cref="AdvancedObjectGenerator"/>, which may need fencing and quorum.
+    /// Such a cluster is recognized by its <c>tags</c>.
     /// </summary>
     public bool HasAllObjects => Cluster.Find("tags") is not null;
 
@@ -67,15 +71,17 @@ internal sealed class ScenarioDraft
     public bool CutsStorage =>
         FenceAgents.Any(agent => agent == "sim:unfencing" || FencingScopes.Of(agent) == FencingScope.Storage);
 
-    /// <summary>Whether a fence device cuts only a shared disk, and so stops no copy of a database.</summary>
+    /// <summary>
+    /// Whether a fence device uses SCSI reservations. It cuts only a shared disk, and so stops no copy of a database.
+    /// </summary>
     public bool UsesReservations => FenceAgents.Any(FencingScopes.UsesReservations);
 
     private IEnumerable<string> FenceAgents =>
         Cluster.ItemsOf("fencing").OfType<YamlMapping>().Select(device => device.TextOf("agent"));
 
     /// <summary>
-    /// Returns the given agent, or one without data if fencing by reservations would leave the agent's primary running
-    /// on a local disk.
+    /// Returns the agent for a replicated resource. That is the given one, unless fencing uses SCSI reservations: a
+    /// fenced primary would then keep writing to its local disk, so an agent without data is used instead.
     /// </summary>
     public string ChooseReplicaAgent(string agent) => UsesReservations ? "ocf:pacemaker:Stateful" : agent;
 

@@ -6,6 +6,11 @@ namespace Ocf.Scenarios;
 /// Exempts a core whose majority depends on nodes with empty disks, whose votes do not count yet. The core is the set
 /// of healthy nodes that should form the cluster.
 /// </summary>
+/// <remarks>
+/// A view's newcomers are the members whose store was empty or rolled back. A newcomer's vote counts only once its
+/// store has caught up. <c>ExpectedWinners</c> predicts quorum under zones or rules such as a witness, and is null
+/// without them.
+/// </remarks>
 internal static class EmptyDisksExemption
 {
     public static Exemption Definition { get; } = new(
@@ -35,12 +40,15 @@ internal static class EmptyDisksExemption
             if (truth.Quorate(node)) return false;
             // Disk number zero is the disk with which the node began the run.
             if (truth.ViewOf(node) is not { } view || truth.DiskOf(node, view.IncarnationOf(node)) != 0) continue;
-            if (!truth.AddedNodes.Contains(node) || !view.Newcomers.Contains(node)) nodesWithData += node;
+            var isNewlyAdded = truth.AddedNodes.Contains(node) && view.Newcomers.Contains(node);
+            if (!isNewlyAdded) nodesWithData += node;
         }
 
         nodesWithData &= joined;
         var expectedWinners = truth.Exemptions.Quorums.ExpectedWinners;
         if (nodesWithData == core) return false;
+
+        // The nodes with data are enough if they are a majority by every cluster file that may be in force.
         var files = expectedWinners?.Files ?? [truth.Cluster];
         if (files.All(file => VoteMajority.IsHeldBy(nodesWithData, file))) return false;
         var winsByQuorumRule = expectedWinners?.MustGetQuorum(expectedWinners.GetNodesWithSettledDisks(core)) == true;
@@ -57,10 +65,11 @@ internal static class EmptyDisksExemption
         var joined = truth.Exemptions.Quorums.HadQuorum;
         if (truth is not IServiceTruth exact || degraded.Where(exact.IsDegraded).IsEmpty || quorateNodes.IsEmpty)
             return false;
-        var needsDegradedMembers =
-            truth.ViewOf(quorateNodes.Lowest)?.Nodes == (quorateNodes | degraded)
-                && !VoteMajority.IsHeldBy(quorateNodes, truth.Cluster);
-        return needsDegradedMembers && !(core - quorateNodes).Overlaps(joined - exact.ReplacedDisks);
+        var needsDegradedMembers = truth.ViewOf(quorateNodes.Lowest)?.Nodes == (quorateNodes | degraded)
+            && !VoteMajority.IsHeldBy(quorateNodes, truth.Cluster);
+        var nodesOutsideView = core - quorateNodes;
+        var nodesWithVote = joined - exact.ReplacedDisks;
+        return needsDegradedMembers && !nodesOutsideView.Overlaps(nodesWithVote);
     }
 
     /// <summary>
@@ -69,15 +78,25 @@ internal static class EmptyDisksExemption
     /// </summary>
     private static bool NeedsFirstJoin(ITruth truth, NodeSet core)
     {
-        var joined = core.Where(node =>
-            truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && truth is IServiceTruth exact
-                ? exact.HasEvidenceOfCluster(node) || !view.Newcomers.Contains(node)
-                : truth.Exemptions.Quorums.HadQuorum.Contains(node));
+        var joined = core.Where(node => HasBegunToJoin(truth, node));
         // A joining node gains evidence of the cluster with the first log entries, but its vote only with the last.
-        var voting = joined - core.Where(node =>
-            truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && view.Newcomers.Contains(node)
-            && truth.Exemptions.Copies.MayBeBehind(node));
-        return !joined.IsEmpty && voting != core && core != truth.Cluster.MemberNodes - truth.RemovedNodes
-            && LacksQuorumWithoutEmptyDisks(truth, core, voting);
+        var voting = joined - core.Where(node => IsNewcomerCatchingUp(truth, node));
+        if (joined.IsEmpty || voting == core) return false;
+        var areAllNodesPresent = core == truth.Cluster.MemberNodes - truth.RemovedNodes;
+        return !areAllNodesPresent && LacksQuorumWithoutEmptyDisks(truth, core, voting);
     }
+
+    /// <summary>
+    /// Returns whether the node knows that the cluster exists, from its store or from evidence outside its data
+    /// directory. In the lab, and at protocol levels without such evidence, it counts once it has had quorum.
+    /// </summary>
+    private static bool HasBegunToJoin(ITruth truth, NodeId node) =>
+        truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view && truth is IServiceTruth exact
+            ? exact.HasEvidenceOfCluster(node) || !view.Newcomers.Contains(node)
+            : truth.Exemptions.Quorums.HadQuorum.Contains(node);
+
+    private static bool IsNewcomerCatchingUp(ITruth truth, NodeId node) =>
+        truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view
+        && view.Newcomers.Contains(node)
+        && truth.Exemptions.Copies.MayBeBehind(node);
 }

@@ -4,6 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts a recovery that waits for a fencing or unfencing that cannot succeed.</summary>
+/// <remarks>
+/// The core is the set of healthy nodes that should form the cluster. Only the simulator provides an
+/// <see cref="IServiceTruth"/>, which knows the fault of each request. The lab knows only whether a device is healthy.
+/// </remarks>
 internal static class FencingUnavailableExemption
 {
     public static Exemption Definition { get; } = new(
@@ -19,7 +23,10 @@ internal static class FencingUnavailableExemption
         if (!truth.Cluster.Properties.FencingEnabled) return false;
         var mustBeFenced = recovery.FindNodesToFence();
         var nodesWithDevice = recovery.FindFenceableNodes(_ => NodeSet.Empty);
-        return !nodesWithDevice.Contains(mustBeFenced) || truth.Cluster.Fencing.Any(device =>
+        if (!nodesWithDevice.Contains(mustBeFenced)) return true;
+
+        // A device that leaves the power on cuts a node's storage or network, and must also unfence the node later.
+        return truth.Cluster.Fencing.Any(device =>
             CannotFence(truth, recovery.Core, device, mustBeFenced & device.Targets)
             || (device.LeavesPower && CannotUnfence(truth, recovery.Core, device)));
     }
@@ -42,11 +49,13 @@ internal static class FencingUnavailableExemption
         return !unclean.IsEmpty && truth.Exempts(Definition);
     }
 
+    /// <summary>Returns whether the device fails some member's request to fence one of the targets.</summary>
     private static bool CannotFence(ITruth truth, NodeSet core, FencingDevice device, NodeSet targets)
     {
         if (targets.IsEmpty) return false;
         if (truth is not IServiceTruth exact) return !truth.IsDeviceHealthy(device.Index);
         var members = core - truth.RemoteNodes;
+        // A heuristic is a test that must pass before fencing. It fails on every member if all are unplugged.
         if (device.IsHeuristic && exact.Unplugged.Contains(members)) return true;
         return !targets.Where(HasFailingRequester).IsEmpty;
 

@@ -8,6 +8,10 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Exempts a broken constraint if the cluster is not allowed, or not able, to stop the constraint's other resource.
 /// </summary>
+/// <remarks>
+/// A ticket constraint with <c>loss-policy: freeze</c> leaves its resource as it is while the ticket is missing. Groups
+/// are "tied" if a chain of colocations and orders joins them.
+/// </remarks>
 internal sealed class LeftAloneExemption(IServiceTruth truth)
 {
     // By ticket: when a running member may last have lacked it.
@@ -26,7 +30,8 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for S17, an action before which the other instance, on that node, could not be stopped or demoted.
+    /// Excuses, for S17, an action that breaks a constraint because <paramref name="other"/>, the constraint's other
+    /// resource, could not first be stopped or demoted on <paramref name="node"/>.
     /// </summary>
     /// <param name="files">The configurations that some node may still have.</param>
     public bool Excuses(StartedAction begun, InRole other, NodeId node, IEnumerable<ClusterConfiguration> files)
@@ -37,23 +42,27 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         var hasFailed = truth.Resource(other.Resource).HasFailedIn(node, truth.LifeOf(node))
             || group.Members.Any(each => each.Index > other.Resource && truth.MayBeStuck(each.Index, node));
         var isStopOrDemotion = begun.Action is AgentAction.Stop or AgentAction.Demote;
-        // A failure does not excuse stopping or demoting a resource under an unpromoted instance on the same node,
-        // unless the end of a ticket's lease may have forced that.
-        var doesFailureExcuse =
-            !isStopOrDemotion || node != begun.Node || other.IsPromoted || cluster.ArbitratedTickets.Count > 0;
+        // Usually a failure of the other resource is an excuse. It is not when the action stops or demotes what an
+        // unpromoted instance on the same node depends on, unless the end of a ticket's lease may have forced that.
+        var removesLocalPrerequisite = isStopOrDemotion && node == begun.Node && !other.IsPromoted;
+        var doesFailureExcuse = !removesLocalPrerequisite || cluster.ArbitratedTickets.Count > 0;
         var isLeftAlone =
             truth.MayBeUnmanagedOn(group.Index, node) || files.Any(file => file.Properties.MaintenanceMode)
             || IsFrozen(group) || (hasFailed && doesFailureExcuse);
         return isLeftAlone && truth.Exempts(Definition);
     }
 
+    /// <summary>Notes each freezing ticket that some running member may lack now.</summary>
     public void RecordMissingTickets()
     {
         foreach (var ticket in truth.Cluster.Tickets.Where(each => each.LossPolicy == "freeze"))
-            foreach (var node in truth.Cluster.MemberNodes.Where(truth.IsUp))
-                if (new PlacementRuleEvaluator(truth.Cluster, truth.AttributesOn(node), nowUnixSeconds: null)
-                    .IsTicketMissing(ticket) != false)
-                    _ticketMissedAt[ticket.Ticket] = truth.Now;
+        foreach (var node in truth.Cluster.MemberNodes.Where(truth.IsUp))
+        {
+            var rules = new PlacementRuleEvaluator(truth.Cluster, truth.AttributesOn(node), nowUnixSeconds: null);
+            // The answer is null if the node's attributes are unknown.
+            var mayBeMissing = rules.IsTicketMissing(ticket) != false;
+            if (mayBeMissing) _ticketMissedAt[ticket.Ticket] = truth.Now;
+        }
     }
 
     /// <summary>Whether a ticket with <c>loss-policy: freeze</c> is missing, or was so for a recent plan.</summary>

@@ -7,6 +7,7 @@ namespace Ocf.Scenarios;
 /// Exempts a lack of quorum among nodes that have missed a change of nodes or votes, and still count by the previous
 /// ones.
 /// </summary>
+/// <remarks>The core is the set of healthy nodes that should form the cluster.</remarks>
 internal static class MissedChangeExemption
 {
     public static Exemption Definition { get; } = new(
@@ -20,10 +21,17 @@ internal static class MissedChangeExemption
         (MayHaveMissedNodeChange(truth, core) || HasMissedVoteChange(truth, core)) && truth.Exempts(Definition);
 
     /// <summary>For L2: returns whether an incomplete change of votes explains the node's loss of quorum.</summary>
-    public static bool CoversLostQuorum(ITruth truth, NodeId node) =>
-        truth.ViewOf(node) is { Level: >= FeatureLevel.VoteChanges } view
-        && (!view.Nodes.Contains(view.Required)
-            || view.Votes != VoteChange.HashOf(ClusterChange.RemoveNodes(truth.RemovedNodes, truth.Cluster)));
+    public static bool CoversLostQuorum(ITruth truth, NodeId node)
+    {
+        if (truth.ViewOf(node) is not { Level: >= FeatureLevel.VoteChanges } view) return false;
+
+        // While the option two-node is being changed, a view has quorum only with certain required nodes.
+        if (!view.Nodes.Contains(view.Required)) return true;
+
+        // A view carries a hash of the nodes and votes by which it counts. Compare it with that of the newest file.
+        var newestVotesHash = VoteChange.HashOf(ClusterChange.RemoveNodes(truth.RemovedNodes, truth.Cluster));
+        return view.Votes != newestVotesHash;
+    }
 
     /// <summary>
     /// Returns whether the core may be a majority only by a list of nodes that none of its members has stored.
@@ -31,18 +39,26 @@ internal static class MissedChangeExemption
     private static bool MayHaveMissedNodeChange(ITruth truth, NodeSet core)
     {
         if (truth is not IExactTruth exact || (truth.AddedNodes | truth.RemovedNodes).IsEmpty) return false;
+        var newestRevision = (int)truth.Cluster.Agreed.Number;
         foreach (var node in core)
-            if (truth.Quorate(node) || exact.ChangeOn(node) == (int)truth.Cluster.Agreed.Number)
-                return false;
+        {
+            var appliedRevision = exact.ChangeOn(node);
+            if (truth.Quorate(node) || appliedRevision == newestRevision) return false;
+        }
         return true;
     }
 
     /// <summary>
     /// Returns whether only votes have changed, and no node of the core has a majority by its own cluster file.
     /// </summary>
-    private static bool HasMissedVoteChange(ITruth truth, NodeSet core) =>
-        truth is IExactTruth exact && !truth.Cluster.Quorum.TwoNode
-        && !truth.Exemptions.Quorums.HasQuorumRules
-        && core.Where(node => VoteMajority.IsHeldBy(core & exact.FileOn(node).MemberNodes, exact.FileOn(node))).IsEmpty
-        && (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
+    private static bool HasMissedVoteChange(ITruth truth, NodeSet core)
+    {
+        if (truth is not IExactTruth exact) return false;
+        var usesPlainMajority = !truth.Cluster.Quorum.TwoNode && !truth.Exemptions.Quorums.HasQuorumRules;
+        if (!usesPlainMajority) return false;
+        var nodesSeeingMajority =
+            core.Where(node => VoteMajority.IsHeldBy(core & exact.FileOn(node).MemberNodes, exact.FileOn(node)));
+        var isNodeListUnchanged = (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
+        return nodesSeeingMajority.IsEmpty && isNodeListUnchanged;
+    }
 }

@@ -19,28 +19,37 @@ internal static class NoDeciderExemption
     public static bool ExcusesVacancy(IExactTruth truth, NodeId node) =>
         !CanCommit(truth, node) && truth.Exempts(Definition);
 
+    /// <summary>Returns whether the node's partition must be able to commit to the replicated state.</summary>
     private static bool CanCommit(IExactTruth truth, NodeId node)
     {
         if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
+        if (VoteMajority.IsHeldBy(view.Nodes, truth.Cluster)) return true;
+
+        // The view has quorum without a majority. If a rule other than two-node gave it quorum, such as a witness, it
+        // must commit, unless only an absent node may have the last commits.
         var history = truth.Exemptions;
-        return VoteMajority.IsHeldBy(view.Nodes, truth.Cluster)
-            || (history.Quorums.ExpectedWinners is { MayBeTwoNode: false }
-                && !history.Copies.MayWaitForAbsentNode(truth, node));
+        var isQuorateByOtherRule = history.Quorums.ExpectedWinners is { MayBeTwoNode: false };
+        return isQuorateByOtherRule && !history.Copies.MayWaitForAbsentNode(truth, node);
     }
 
+    /// <summary>Returns whether the node must be able to commit the outcome of a prepared transaction.</summary>
     private static bool CanDecideTransaction(IExactTruth truth, NodeId node)
     {
         if (!truth.IsWell(node) || !truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
         if (truth.Exemptions.Copies.MayWaitForAbsentNode(truth, node)) return false;
         if (!truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster)) return true;
+
+        // The cluster may be a pair. If the peer is in the view, it takes part in each commit, and must be healthy.
         if (view.Nodes.Count > 1) return truth.IsWell((view.Nodes - node).Lowest);
 
-        // A node that leads the log can decide, however it has learnt that its peer is off.
+        // The node is alone, and may commit only once it knows that its peer is off.
         var absent = truth.Cluster.MemberNodes - truth.RemovedNodes - node;
         var isPeerOff = truth.AreSwitchesHealthy
             && absent.Where(each => truth.Fenced(each) && !truth.HasPower(each)) == absent;
         if (isPeerOff) return true;
-        return truth.StatusOf(node, "state")?.Values
-            .Any(each => each is { Name: ReplicatedState.LeaderKey, Text.Length: > 0 }) == true;
+
+        // It may also have learnt that in another way. Its status then names a leader of the replicated log.
+        var stateStatus = truth.StatusOf(node, "state");
+        return stateStatus?.Values.Any(each => each is { Name: ReplicatedState.LeaderKey, Text.Length: > 0 }) == true;
     }
 }

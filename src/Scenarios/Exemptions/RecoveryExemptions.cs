@@ -8,6 +8,11 @@ namespace Ocf.Scenarios;
 /// Applies the exemptions for a resource group that is not running although it could, in a fixed order. Each exemption
 /// names some nodes on which the group is then not required to run. Used by the checkers of L1, L7 and L11.
 /// </summary>
+/// <remarks>
+/// <c>Allows</c> only asks whether an exemption is permitted. <c>Grant</c> and <c>Exempts</c> also count it against the
+/// run, so they are called last. Groups are "tied" if a chain of colocations and orders joins them. The core is the set
+/// of healthy nodes that should form the cluster.
+/// </remarks>
 internal sealed class RecoveryExemptions(RecoveryContext recovery)
 {
     private readonly ITruth _truth = recovery.Truth;
@@ -112,18 +117,23 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
     /// <param name="home">The site whose run is judged, and which counts the exemption.</param>
     public bool ExcusesSite(ITruth home, IEnumerable<ResourceGroup> groups)
     {
-        // An exemption must cover every node that could run the group, or the whole core if there is no such node.
         var applicable =
             from owner in groups
             let nodes = recovery.Runnable.FindForGroup(owner)
             from each in ForRole(owner, recovery.Core, Role.Started)
-            where SiteExemptions.Contains(each.Why)
-            where nodes.IsEmpty
-                ? each.Nodes == recovery.Core && each.Why != CommandInDoubtExemption.Definition
-                : each.Nodes.Contains(nodes)
+            where SiteExemptions.Contains(each.Why) && CoversGroup(each.Why, each.Nodes, nodes)
             select each.Why;
         return home.Exempts(applicable.FirstOrDefault());
     }
+
+    /// <summary>
+    /// Returns whether an exemption covers every node that could run a group. If there is no such node, it must cover
+    /// the whole core, and the exemption for a command in doubt does not count.
+    /// </summary>
+    private bool CoversGroup(Exemption exemption, NodeSet exemptNodes, NodeSet runnableNodes) =>
+        runnableNodes.IsEmpty
+            ? exemptNodes == recovery.Core && exemption != CommandInDoubtExemption.Definition
+            : exemptNodes.Contains(runnableNodes);
 
     /// <summary>
     /// Returns the exemptions under which the cluster may be unable to act on the group, or on a group tied to it.

@@ -5,6 +5,10 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts starts and promotions that wait because the core's replicated state may lack commits.</summary>
+/// <remarks>
+/// The core is the set of healthy nodes that should form the cluster. Groups are "tied" if a chain of colocations and
+/// orders joins them.
+/// </remarks>
 internal static class StateNotCurrentExemption
 {
     public static Exemption Definition { get; } = new(
@@ -21,8 +25,11 @@ internal static class StateNotCurrentExemption
     public static bool BlocksRecovery(RecoveryContext recovery, List<ResourceGroup> tiedGroups)
     {
         var truth = recovery.Truth;
-        return MayLackCommits(recovery) && (truth.Exemptions.Copies.IsLastAndBehind(truth, recovery.FirstMember)
-            || tiedGroups.Exists(group => NeedsReplicatedState(truth.Cluster, group)));
+        if (!MayLackCommits(recovery)) return false;
+
+        // The last node of a pair starts nothing at all if it has not caught up since it met its peer.
+        if (truth.Exemptions.Copies.IsLastAndBehind(truth, recovery.FirstMember)) return true;
+        return tiedGroups.Exists(group => NeedsReplicatedState(truth.Cluster, group));
     }
 
     /// <summary>The nodes on which no promotion is demanded.</summary>
@@ -32,6 +39,7 @@ internal static class StateNotCurrentExemption
     private static bool MayLackCommits(RecoveryContext recovery) =>
         recovery.Truth.Exemptions.Copies.MayWaitForAbsentNode(recovery.Truth, recovery.FirstMember);
 
+    /// <summary>Returns whether the decision to start the group depends on data in the replicated state.</summary>
     private static bool NeedsReplicatedState(ClusterConfiguration cluster, ResourceGroup group) =>
         group.MultipleActive == MultipleActivePolicy.StopOnly || cluster.Properties.ShutdownLock
         || (PlacementInfluences.GetFactors(cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes))
@@ -47,10 +55,13 @@ internal static class StateNotCurrentExemption
         var truth = recovery.Truth;
         var peer = truth.Cluster.MemberNodes - recovery.Core;
         if (!HolderExemptions.IsUnfencedPair(truth.Cluster) || peer.Count != 1) return false;
-        // Look for an instance that has started since a token before the loss. A negative end means that it still runs.
-        return !recovery.IsConfirmedByOperator(peer.Lowest) && truth.TroubledSince(peer.Lowest) is { } lostAt
-            && truth.Resource(group.Members[^1].Index).Intervals.Any(
-                each =>
-                    each.Node == node && each.Until < 0 && each.From >= (lostAt - truth.Cluster.Timing.Token).Ticks);
+        if (recovery.IsConfirmedByOperator(peer.Lowest)) return false;
+        if (truth.TroubledSince(peer.Lowest) is not { } lostAt) return false;
+
+        // Look for an instance that has started later than a token before the peer was lost, and still runs. Each
+        // interval is one run of the resource on a node, and its end is negative while it lasts.
+        var earliestStart = (lostAt - truth.Cluster.Timing.Token).Ticks;
+        return truth.Resource(group.Members[^1].Index).Intervals
+            .Any(each => each.Node == node && each.Until < 0 && each.From >= earliestStart);
     }
 }

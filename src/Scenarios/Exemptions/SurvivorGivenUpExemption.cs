@@ -6,6 +6,11 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Exempts what is lost when an operator, or the last node of a pair, abandons nodes that had made further progress.
 /// </summary>
+/// <remarks>
+/// A recovery is an operator's command that lets some nodes continue without the others. In a takeover, one node of a
+/// pair continues after its peer was confirmed off. The "sole survivor" is a node that had worked alone before it was
+/// given up in one of these ways, so that no other node has its last changes.
+/// </remarks>
 internal static class SurvivorGivenUpExemption
 {
     public static Exemption Definition { get; } = new(
@@ -25,8 +30,9 @@ internal static class SurvivorGivenUpExemption
 
     /// <summary>
     /// Excuses, for S3, two successive quorate views without a common member, because a recovery begins a new history.
-    /// A recovery skips epochs from a view that need not be the latest, so the views of two recoveries may be close
-    /// together and, with a wrong clock, in either order.
+    /// A recovery shows in two ways. It skips many epochs. But it skips them from a view that need not be the latest,
+    /// so the views of two recoveries may be close together and, with a wrong clock, in either order. The caller
+    /// therefore also reports whether it has counted a recovery between the two views.
     /// </summary>
     public static bool ExcusesGap(ITruth truth, View earlier, View later, bool isRecoveryBetween)
     {
@@ -39,16 +45,19 @@ internal static class SurvivorGivenUpExemption
     public static bool ExcusesSkippedCommit(ITruth truth)
     {
         var quorums = truth.Exemptions.Quorums;
-        return Excuses(truth,
-            quorums.WasRecovered || (quorums.MayUseTwoNodeRule(truth.Cluster) && !quorums.HadQuorumAlone.IsEmpty));
+        var mayHaveTakenOver = quorums.MayUseTwoNodeRule(truth.Cluster) && !quorums.HadQuorumAlone.IsEmpty;
+        return Excuses(truth, quorums.WasRecovered || mayHaveTakenOver);
     }
 
     /// <summary>
     /// Excuses, for L3, a confirmed command that is missing on the node of a pair that has taken over.
     /// </summary>
-    public static bool ExcusesTakeover(ITruth truth, ClusterConfiguration cluster) => Excuses(
-        truth, truth.Exemptions.Quorums.MayUseTwoNodeRule(cluster)
-            && truth.Exemptions.Quorums.WasSoleSurvivorConfirmedOff, "L3");
+    public static bool ExcusesTakeover(ITruth truth, ClusterConfiguration cluster)
+    {
+        var quorums = truth.Exemptions.Quorums;
+        var isGivenUp = quorums.MayUseTwoNodeRule(cluster) && quorums.WasSoleSurvivorConfirmedOff;
+        return Excuses(truth, isGivenUp, invariant: "L3");
+    }
 
     /// <summary>Excuses, for S14, a promoted copy that lacks writes.</summary>
     /// <param name="wasForced">Whether an operator has previously forced a promotion of that resource.</param>
@@ -57,16 +66,18 @@ internal static class SurvivorGivenUpExemption
             truth, promotion.IsStatusDiscardedByOperator || IsLoneWriterGivenUp(truth, promotion.Resource, wasForced));
 
     /// <summary>
-    /// Returns whether the writes of a node that served alone were abandoned. Nodes that serve alone in turn cannot
-    /// know that the other has marked their copies as outdated. Ocf's own agent is not excused, because it trusts no
-    /// such mark from before a recovery or a takeover. The exception is a node abandoned by a takeover, which may
-    /// return alone and cannot know that an operator has forced the promotion of its peer's copy.
+    /// Returns whether the writes of a node that served alone were abandoned. If two nodes serve alone in turn, neither
+    /// can know that the other has marked its copy as outdated, so a third-party agent promotes an outdated copy. Ocf's
+    /// own database agent is not excused, because it trusts no marks from before a recovery or a takeover. The one
+    /// exception is in a pair: the abandoned node may return alone, and cannot know that an operator has forced the
+    /// promotion of its peer's copy.
     /// </summary>
     private static bool IsLoneWriterGivenUp(IServiceTruth truth, int resource, bool wasForced)
     {
         var quorums = truth.Exemptions.Quorums;
-        if (quorums.WasSoleSurvivorConfirmedOff && truth.Cluster.Quorum.TwoNode)
-            return truth.FindDatabase(resource) is null || wasForced;
-        return quorums.WasRecovered && quorums.WasSoleSurvivorConfirmedOff && truth.FindDatabase(resource) is null;
+        if (!quorums.WasSoleSurvivorConfirmedOff) return false;
+        var usesThirdPartyAgent = truth.FindDatabase(resource) is null;
+        if (truth.Cluster.Quorum.TwoNode) return usesThirdPartyAgent || wasForced;
+        return quorums.WasRecovered && usesThirdPartyAgent;
     }
 }

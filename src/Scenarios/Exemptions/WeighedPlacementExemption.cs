@@ -6,6 +6,10 @@ namespace Ocf.Scenarios;
 /// Exempts the move of a resource whose node follows from a sum of scores, because only a second scheduler could check
 /// that placement.
 /// </summary>
+/// <remarks>
+/// <see cref="PlacementFactors"/> lists what affects a group's placement, such as load, tickets, attributes or other
+/// resources. Groups are "tied" if a chain of colocations and orders joins them.
+/// </remarks>
 internal static class WeighedPlacementExemption
 {
     public static Exemption Definition { get; } = new(
@@ -30,13 +34,19 @@ internal static class WeighedPlacementExemption
     {
         var cluster = truth.Cluster;
         var group = tiedGroups[0];
-        var hasPlacementConstraints =
-            group.Instance is not null || PlacementInfluences.FindPrerequisiteOrders(group, cluster).Any()
-            || tiedGroups.Exists(
-                each => (PlacementInfluences.GetFactors(cluster, each) & ~PlacementFactors.OtherResources) != 0)
-            || cluster.Colocations.Any(each => tiedGroups.Exists(other => other.Has(each.Dependent))
-                && (each.Score < 0 || !group.Has(each.Primary)));
+        var isUniqueCloneInstance = group.Instance is not null;
+        var hasPlacementConstraints = isUniqueCloneInstance
+            || PlacementInfluences.FindPrerequisiteOrders(group, cluster).Any()
+            || tiedGroups.Exists(HasFactorsBesidesOtherResources)
+            || HasCompetingColocation();
         return hasPlacementConstraints && causes.MayCauseMove && truth.Exempts(Definition);
+
+        bool HasFactorsBesidesOtherResources(ResourceGroup tiedGroup) =>
+            (PlacementInfluences.GetFactors(cluster, tiedGroup) & ~PlacementFactors.OtherResources) != 0;
+
+        // Whether a tied group must avoid some resource, or follows another resource than the primary's group.
+        bool HasCompetingColocation() => cluster.Colocations.Any(each =>
+            tiedGroups.Exists(other => other.Has(each.Dependent)) && (each.Score < 0 || !group.Has(each.Primary)));
     }
 
     /// <summary>Whether the node of the group follows from a sum of scores.</summary>
@@ -48,7 +58,8 @@ internal static class WeighedPlacementExemption
             (group.Has(each.Dependent) || group.Has(each.Primary)) && IsColocationWeighed(truth, group, each.Score));
 
     /// <summary>
-    /// Returns whether a colocation with this score is weighed against other scores, and so does not decide alone.
+    /// Returns whether a colocation with this score is weighed against other scores, and so does not decide alone. It
+    /// decides alone only if it is mandatory, and the group is no clone, has no node scores, and has no other factor.
     /// </summary>
     private static bool IsColocationWeighed(ITruth truth, ResourceGroup group, int colocationScore) =>
         colocationScore < Score.Infinity || group.CloneOptions is not null || group.Scores.Any(score => score != 0)

@@ -47,6 +47,7 @@ internal sealed class ExpectationsReader(
     private (IReadOnlyList<Promise> Judged, IReadOnlyList<Promise> Named) ReadInvariants(YamlNode? node)
     {
         if (node is null) return (testbed.Promises, []);
+        // The words "none" and "default" are accepted, but stand for no single invariant.
         (string, Promise?)[] known =
             [.. testbed.AllPromises.Select(each => (each.Word, each)), ("none", null), (DefaultWord, null)];
         var named = new List<Promise>();
@@ -59,6 +60,7 @@ internal sealed class ExpectationsReader(
             if (context.Values.Word(item, "'invariants'", null, known) is { } invariant) named.Add(invariant);
         }
 
+        // The defaults are all invariants except those that are checked only on request.
         var checkedInvariants =
             testbed.AllPromises.Where(each => named.Contains(each) || (hasDefaults && !each.IsOnRequest));
         return ([.. checkedInvariants], [.. testbed.AllPromises.Where(named.Contains)]);
@@ -145,6 +147,7 @@ internal sealed class ExpectationsReader(
         RejectKeys(
             reader, ["hold", "from", "during", "outside"],
             "does not belong to 'recovers', which has 'after', 'within' and 'until'");
+        // The end can be compared with the deadline only if it is a time, and not a step.
         if (window.Until is { Step: < 0 } until && until.Time <= within)
             context.ReportError(
                 reader.Mapping.Place, Codes.Contradiction, $"the window of claim '{id}' ends before its deadline");
@@ -197,6 +200,7 @@ internal sealed class ExpectationsReader(
         RejectKeys(
             reader, ["after", "within", "hold"],
             "belongs to 'eventually'; here it is from, until, during or outside");
+        // The two edges can be compared only if both are times, and not steps.
         if (window is { From: { Step: < 0 } from, Until: { Step: < 0 } until } && from.Time >= until.Time)
             context.ReportError(
                 reader.Mapping.Place, Codes.Contradiction, $"the window of claim '{id}' ends before it begins");

@@ -62,14 +62,14 @@ internal sealed class LimitsReader(ScenarioReadContext context, Testbed testbed)
             case "mean":
                 return (Statistic.Mean, 0);
             default:
-                var number = key.StartsWith('p') && key.Length <= 3 ? key[1..] : "";
-                return int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var percentile)
-                    && percentile is > 0 and < 100
-                    ? (Statistic.Percentile, percentile)
-                    : null;
+                var digits = key.StartsWith('p') && key.Length <= 3 ? key[1..] : "";
+                if (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var percentile))
+                    return null;
+                return percentile is > 0 and < 100 ? (Statistic.Percentile, percentile) : null;
         }
     }
 
+    /// <summary>Reads a bound such as <c>p99: "&lt; 30s"</c>. Returns null after reporting an error.</summary>
     private LimitBound? ReadBound(
         string key, (Statistic Statistic, int Percentile) statistic, YamlNode node, Metric metric)
     {

@@ -19,7 +19,10 @@ public sealed record ClusterChange
     /// <summary>Whether resources and fence devices are listed in reverse order, which changes their indexes.</summary>
     public bool IsReversed { get; init; }
 
-    /// <summary>The new interval of each resource's plain monitor; zero leaves it unchanged.</summary>
+    /// <summary>
+    /// The new interval of each resource's plain monitor. A value that does not exceed the resource's jitter, such as
+    /// zero, leaves it unchanged.
+    /// </summary>
     public TimeSpan Monitor { get; init; }
 
     /// <summary>The new token; zero leaves the timing unchanged.</summary>
@@ -91,7 +94,10 @@ public sealed record ClusterChange
         };
     }
 
-    /// <summary>Whether nothing else in the file names the group.</summary>
+    /// <summary>
+    /// Returns whether the group can be removed alone. It cannot if it is an instance of a globally unique clone, or if
+    /// the file has any constraint, or any fence device that lists resources, since these might name it.
+    /// </summary>
     internal static bool CanRemove(ClusterConfiguration cluster, int group) =>
         cluster.Groups[group].Instance is null && cluster.Fencing.All(device => device.Resources.Count == 0)
         && cluster.Locations.Count + cluster.Colocations.Count + cluster.Orders.Count + cluster.Tickets.Count == 0;
@@ -114,17 +120,20 @@ public sealed record ClusterChange
                 : cluster.Timing with { Token = Token, Consensus = new TimeSpan(Token.Ticks / 5 * 6) },
             Groups = BuildGroups(cluster),
             Fencing = devices,
-            // Keep only the fencing levels whose devices all still exist and still cover the level's target.
-            Topology =
-            [
-                .. from level in cluster.Topology
-                   where level.Devices.All(each => ApplyDeviceChange(each)?.Targets.Contains(level.Target) == true)
-                   select new FencingLevel(
-                       level.Target, [.. level.Devices.Select(old => devices.First(each => each.Id == old.Id))]),
-            ],
+            Topology = BuildTopology(cluster, devices),
         });
     }
 
+    /// <summary>Returns the fencing levels whose devices all still exist and still cover the level's target.</summary>
+    private FencingLevel[] BuildTopology(ClusterConfiguration cluster, FencingDevice[] devices) =>
+    [
+        .. from level in cluster.Topology
+           where level.Devices.All(each => ApplyDeviceChange(each)?.Targets.Contains(level.Target) == true)
+           select new FencingLevel(
+               level.Target, [.. level.Devices.Select(old => devices.First(each => each.Id == old.Id))]),
+    ];
+
+    /// <summary>Returns the device as changed; null if the change removes it.</summary>
     private FencingDevice? ApplyDeviceChange(FencingDevice device) =>
         Devices.FirstOrDefault(each => each.Id == device.Id) is { } change ? change.ApplyTo(device) : device;
 
@@ -168,10 +177,11 @@ public sealed record ClusterChange
             position++;
         }
 
-        // A cluster that becomes a pair loses its zones.
+        // The zones are replaced if new ones are given. A cluster that becomes a pair loses its zones.
+        var areZonesChanged = Zones is not null || IsTwoNode == true;
+        if (!areZonesChanged) return nodes;
         foreach (var (i, node) in cluster.MemberNodes.Select(each => each.Index).Index())
-            if (Zones is not null || IsTwoNode == true)
-                nodes[node] = nodes[node] with { Zone = Zones?.ElementAtOrDefault(i) ?? "" };
+            nodes[node] = nodes[node] with { Zone = Zones?.ElementAtOrDefault(i) ?? "" };
         return nodes;
     }
 

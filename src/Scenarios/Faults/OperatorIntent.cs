@@ -17,7 +17,8 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     // By group: whether the commands so far leave it started and managed.
     private readonly bool[] _shouldRun = [.. cluster.Groups.Select(each => each.Started && each.IsLookedAfter)];
 
-    // The settings whose outcome is unknown, because two opposite commands were in progress at once.
+    // The settings whose outcome is unknown, because two opposite commands were in progress at once. The keys are those
+    // of GetSettingKey.
     private readonly HashSet<(OperatorAction Kind, int Subject)> _uncertainSettings = [];
 
     // By group: the nodes from which it may be banned, and those from which it certainly is.
@@ -26,15 +27,22 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
 
     // By attribute or ticket: how many changes have been requested.
     private readonly Dictionary<string, int> _attributeChanges = [];
+
+    // The enable and manage commands, each with a function that tells whether it is still pending.
     private readonly List<(int Group, Func<bool> IsPending)> _enables = [];
+
+    // The result of applying all commands so far, in order. Its "emptied" nodes are those in standby or locked.
     private OperatorState _state = OperatorState.Initial;
+
+    // The nodes that have been in standby, locked or in maintenance at any time.
     private NodeSet _everStandby;
 
     /// <summary>The ticket of each grant whose step has not ended.</summary>
     public List<string> PendingGrants { get; } = [];
 
     /// <summary>
-    /// Returns the key of the setting that a command changes. Commands with the same key can undo each other.
+    /// Returns the key of the setting that a command changes. Commands with the same key can undo each other: standby
+    /// and unstandby of n1 both have the key (Standby, index of n1). A ban shares the key of move and unmove.
     /// </summary>
     public static (OperatorAction Kind, int Subject) GetSettingKey(OperatorAction action, NodeId node, int subject)
     {
@@ -51,6 +59,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         OperatorAction action, NodeId node, int subject, bool racesEarlierCommand, bool hasLifetime = false)
     {
         var kind = OperatorActionKind.Of(action);
+        // Ignore the commands that change no lasting setting, and switchovers.
         if (kind.Change is null || kind.IsSwitchover) return;
         var isAboutNode = kind.Subject == OperatorSubject.Node;
         if (racesEarlierCommand) _uncertainSettings.Add(GetSettingKey(action, node, subject));
@@ -93,9 +102,9 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     public bool IsStandby(NodeId node) => _state.Emptied.Contains(node);
 
     /// <summary>
-    /// Returns whether the node may be in standby, in maintenance or locked. An earlier standby still counts in two
-    /// cases. Each half of a two-node cluster may act alone, without knowing the other's commands. And an unanswered
-    /// command may be lost with its node, which with clones is visible on every single node.
+    /// Returns whether the node may be in standby, in maintenance or locked. A standby that was undone still counts in
+    /// two cases. In a two-node cluster, each half may act alone, and so miss the command that undid it. And with
+    /// clones or colocations, every single node matters, so it would show if that command was lost unanswered.
     /// </summary>
     public bool MayBeStandby(NodeId node)
     {
@@ -113,6 +122,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
         && !_uncertainSettings.Contains((OperatorAction.Disable, group))
         && !_uncertainSettings.Contains((OperatorAction.Unmanage, group));
 
+    /// <summary>Returns whether an operator's ban certainly keeps the resource from the node.</summary>
     public bool IsBanned(int resource, NodeId node) =>
         _surelyBanned[cluster.FindGroupWith(cluster.Resources[resource].Id)].Contains(node);
 

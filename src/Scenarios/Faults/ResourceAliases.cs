@@ -62,11 +62,16 @@ internal static class ResourceAliases
     {
         if (group.Instance is not null || group.Members.Any(CannotBeRenamed))
             return "takes no unique clone, no replicated database, and nothing that a 'watch' follows";
+        // A primitive is represented as a group that has the id of its only member.
         if (kind == AliasKind.Replace && group.Id == group.Members[0].Id) return "needs a group";
         var usedId = MapToNewIds(kind, group).Values.FirstOrDefault(id => cluster.FindGroupWith(id) >= 0);
         return usedId is null ? null : $"needs the id '{usedId}', which the cluster has already";
     }
 
+    /// <summary>
+    /// Returns whether the resource is a replicated database (Ocf's own, or an agent with <c>rep_mode</c>), or has a
+    /// <c>watch</c> that takes health reports from clients or is passive.
+    /// </summary>
     private static bool CannotBeRenamed(Resource resource) =>
         resource.IsDatabase || resource.Watch.TakesReports || resource.Watch.IsPassive
         || resource.Parameters.Any(parameter => parameter.Key == "rep_mode");
@@ -101,8 +106,8 @@ internal static class ResourceAliases
 
         string MapId(string id) => newIds.GetValueOrDefault(id, id);
 
-        // A constraint is written to the cluster file from its id. Rename only the words before any node, rule or
-        // ticket.
+        // The id of a constraint is its text in the cluster file, such as "web on n1". Only the words before "on", "if"
+        // or "needs" are resource ids. The rest names a node, a rule or a ticket, and must not be renamed.
         string MapConstraintId(string constraint)
         {
             var words = constraint.Split(' ');
@@ -110,13 +115,16 @@ internal static class ResourceAliases
             return string.Join(' ', subjects.Concat(words.Skip(subjects.Count)));
         }
 
+        // Regrouping changes only the group's id. A primitive keeps its own id, in devices and as a member.
         FencingDevice MapDevice(FencingDevice device) =>
             kind == AliasKind.Regroup ? device : device with { Resources = [.. device.Resources.Select(MapId)] };
 
-        Resource MapMember(Resource member) => kind == AliasKind.Regroup || !newIds.ContainsKey(member.Id)
-            ? member
-            : member with { Id = MapId(member.Id),
-                Agent = member.Agent + (kind == AliasKind.Replace ? ReplacedSuffix : "") };
+        Resource MapMember(Resource member)
+        {
+            if (kind == AliasKind.Regroup || !newIds.ContainsKey(member.Id)) return member;
+            var agentSuffix = kind == AliasKind.Replace ? ReplacedSuffix : "";
+            return member with { Id = MapId(member.Id), Agent = member.Agent + agentSuffix };
+        }
     }
 
     /// <summary>Returns the new id for each original id that this kind of change affects.</summary>

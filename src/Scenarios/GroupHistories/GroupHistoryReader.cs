@@ -72,6 +72,7 @@ public static class GroupHistoryReader
 
     /// <summary>
     /// Reorders the entries so that each message is sent before it is delivered, keeping the order within each process.
+    /// <paramref name="unsent"/> begins with all messages, and loses each one as its send is put in order.
     /// </summary>
     private static List<GroupEntry> SortSendsBeforeDeliveries(List<GroupEntry> entries, HashSet<string> unsent)
     {
@@ -132,13 +133,16 @@ public static class GroupHistoryReader
     private static string ReadContent(JsonElement entry) =>
         entry.TryGetProperty("content", out _) ? ReadText(entry, "content") : "";
 
+    /// <summary>Reads a list of process names; null if the key is absent.</summary>
     private static string[]? ReadProcessNames(JsonElement entry, string key)
     {
         if (!entry.TryGetProperty(key, out var value)) return null;
-        string?[] names =
-            value.ValueKind == JsonValueKind.Array ? [.. value.EnumerateArray().Select(ReadText)] : [null];
-        return names.Contains(null)
-            ? throw new FormatException($"'{key}' is a list of processes, not {value.GetRawText()}")
-            : [.. names.OfType<string>()];
+        if (value.ValueKind == JsonValueKind.Array)
+        {
+            string?[] names = [.. value.EnumerateArray().Select(ReadText)];
+            if (!names.Contains(null)) return [.. names.OfType<string>()];
+        }
+
+        throw new FormatException($"'{key}' is a list of processes, not {value.GetRawText()}");
     }
 }

@@ -1,6 +1,12 @@
 namespace Ocf.Scenarios;
 
 /// <summary>The rules for the views of a group, such as self-inclusion and virtual synchrony.</summary>
+/// <remarks>
+/// Each handler returns a violation, or null. <c>OnView</c> runs when a process installs a view. It receives the
+/// process, whose <c>View</c> is still the previous one, the view as the history has shown it so far, and the history's
+/// entry. The view's <c>Installations</c> list the processes that installed it earlier. A transitional set is the
+/// members that come to the new view from the same previous view as the process. Formatting a process gives its name.
+/// </remarks>
 internal static class ViewRules
 {
     public static GroupRule SelfInclusion { get; } = new("self-inclusion", "a process is a member of its views")
@@ -39,8 +45,9 @@ internal static class ViewRules
             var transitionalSet = entry.Together;
             // A member of the transitional set must be in the new view and, unless it is the process itself, in the
             // previous one.
+            bool WasInPreviousView(string name) => process.View?.Members.Contains(name) == true;
             var wronglyListed = transitionalSet?.FirstOrDefault(name =>
-                !view.Members.Contains(name) || (name != $"{process}" && process.View?.Members.Contains(name) != true));
+                !view.Members.Contains(name) || (name != $"{process}" && !WasInPreviousView(name)));
             if (wronglyListed is not null)
                 return $"{process} is told that {wronglyListed} comes to {view} with it, and it was not in both views";
             foreach (var (other, previousView, otherTransitionalSet) in view.Installations)
@@ -67,8 +74,12 @@ internal static class ViewRules
         OnView = (process, view, _) =>
         {
             if (process.View is not { } previousView) return null;
+
+            // Compare with the first process that made the same transition. All others were compared with it too.
             var other = view.Installations.Find(arrival => arrival.Last == previousView).Process;
             if (other is null) return null;
+
+            // Only unreliable messages may reach one of the two processes and not the other.
             var message = previousView.Messages.Find(each => each.Level >= GroupLevel.Reliable
                 && each.WasDeliveredTo(process) != each.WasDeliveredTo(other));
             if (message is null) return null;

@@ -44,6 +44,7 @@ public static class JepsenReader
         }
     }
 
+    /// <summary>Adds an entry to the history. Returns an error message, or null if it was added or skipped.</summary>
     private static string? ReadEntry(JsonElement entry, History history, SequentialModelKind model)
     {
         if (entry.ValueKind != JsonValueKind.Object) return "not a JSON object; write {\"type\": \"invoke\", ...}";
@@ -67,6 +68,8 @@ public static class JepsenReader
             entry.TryGetProperty("error", out var reason) ? ReadKeyword(entry, "error") ?? reason.GetRawText() : "";
         var historyEntry = new HistoryEntry(time, process, type, function, key, value, error);
         if (history.Add(historyEntry) is { } orderError) return orderError;
+
+        // An invocation begins a new operation. Refuse returns an error message if the model does not support it.
         return type == EntryType.Invoke ? model.Refuse(history.Operations[^1]) : null;
     }
 

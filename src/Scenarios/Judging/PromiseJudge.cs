@@ -7,6 +7,11 @@ namespace Ocf.Scenarios;
 /// liveness once the faults are over. Only the first violation of each invariant is recorded, because later ones are
 /// noise.
 /// </summary>
+/// <remarks>
+/// A <see cref="Promise"/> is an invariant. There are two kinds of exemption. Checkers request ordinary ones from the
+/// <see cref="ExemptionLog"/>, which attributes them to its <c>CurrentInvariant</c>. An "excuse" is applied here
+/// instead: it covers a fault that gives the nodes false information which no cluster can detect.
+/// </remarks>
 public sealed class PromiseJudge
 {
     /// <summary>How long after its last fault a cluster may take to recover, besides its fencing timeout.</summary>
@@ -22,10 +27,10 @@ public sealed class PromiseJudge
     private readonly List<(Promise Invariant, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
 
-    // The exemptions in force for undetectable faults, each with the time of its last fault.
+    // The excuses in force, each with the time of its last fault.
     private readonly List<(Excuse Excuse, long Since)> _activeExcuses = [];
 
-    // By invariant id: the name of the undetectable fault's exemption that has covered its violation.
+    // By invariant id: the name of the excuse that has covered its violation.
     private readonly Dictionary<string, string> _excusedBy = [];
     private readonly ExemptionLog _exemptions;
     private bool _areFaultsOver;
@@ -69,6 +74,7 @@ public sealed class PromiseJudge
     {
         foreach (var excuse in _testbed.Excuses)
         {
+            // Where is an optional condition on the cluster. Without one, the excuse applies to every cluster.
             var applies = excuse.Fault(fault) && excuse.Where?.Invoke(_truth.Cluster) != false;
             if (!applies || excuse.Name == _exemptions.DisabledExemption) continue;
             _activeExcuses.RemoveAll(each => ReferenceEquals(each.Excuse, excuse));
@@ -81,13 +87,7 @@ public sealed class PromiseJudge
     {
         _exemptions.UpdateHistories(_truth, changed);
         _truth.Availability.Observe(_truth, changed);
-        // The exemption for an undetectable fault ends once all nodes have settled after it, unless data was damaged.
-        for (var i = _activeExcuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
-        {
-            var haveAllSettled = _activeExcuses[i].Since < _exemptions.Settling.FullyHealthyHorizon;
-            if (haveAllSettled && _activeExcuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
-                _activeExcuses.RemoveAt(i);
-        }
+        RemoveEndedExcuses();
 
         foreach (var (invariant, checker, isEnabled) in _checkers)
         {
@@ -97,6 +97,20 @@ public sealed class PromiseJudge
         }
 
         _exemptions.CurrentInvariant = null;
+    }
+
+    /// <summary>
+    /// Ends each excuse whose fault is repaired, once all nodes have settled after it. An excuse without a test for its
+    /// repair never ends, and none ends once data has been damaged.
+    /// </summary>
+    private void RemoveEndedExcuses()
+    {
+        for (var i = _activeExcuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
+        {
+            var haveAllSettled = _activeExcuses[i].Since < _exemptions.Settling.FullyHealthyHorizon;
+            if (haveAllSettled && _activeExcuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
+                _activeExcuses.RemoveAt(i);
+        }
     }
 
     /// <summary>Runs the enabled checkers that must be called periodically, even if nothing changes.</summary>
@@ -141,8 +155,8 @@ public sealed class PromiseJudge
 
             isComplete = false;
             // The deadline counts from the later of the last boot and the last time that this checker was satisfied.
-            var waitingSince = _lastSatisfiedAt.TryGetValue(checker, out var satisfiedAt)
-                && satisfiedAt > _lastBootEndedAt ? satisfiedAt : _lastBootEndedAt;
+            var satisfiedAt = _lastSatisfiedAt.GetValueOrDefault(checker, _lastBootEndedAt);
+            var waitingSince = satisfiedAt > _lastBootEndedAt ? satisfiedAt : _lastBootEndedAt;
             var waited = sinceLastFault - waitingSince - _truth.Cluster.Properties.FencingTimeout;
             if (isEnabled && waited > ConvergenceBound && checker.Overdue(waited) is { } missing)
                 RecordViolation(invariant, missing);
@@ -188,8 +202,9 @@ public sealed class PromiseJudge
 
     /// <summary>Whether a fault that no cluster can detect may have left a false status.</summary>
     internal bool MayHaveFalseStatus =>
-        _excusedBy.Count > 0 || _activeExcuses.Exists(each => each.Excuse.AppliesWhen?.Invoke(_truth) != false);
+        _excusedBy.Count > 0 || _activeExcuses.Exists(each => AppliesNow(each.Excuse));
 
+    /// <summary>Returns whether the invariant has a violation that no excuse covers.</summary>
     internal bool HasViolation(Promise invariant) =>
         _violations.GetValueOrDefault(invariant.Id) is { IsBeyondBudget: false };
 
@@ -239,6 +254,8 @@ public sealed class PromiseJudge
         if (_checkers.Find(each => each.Invariant == invariant).Checker is not { } checker)
             return new PromiseResult(invariant, violation, IsUnknown: true);
         var missing = violation is null && (isCutShort || _areFaultsOver) ? FindMissingAtEnd(invariant, checker) : null;
+
+        // A run that hit its time limit before the invariant was met has no verdict, unless an excuse covers it.
         var isPending = isCutShort && missing is not null;
         var exemptions = _exemptions.GetGrantedExemptions(invariant.Id, invariant.Exemptions);
         var excuse = isPending ? FindAllowedExcuse(invariant) : _excusedBy.GetValueOrDefault(invariant.Id);
@@ -266,21 +283,30 @@ public sealed class PromiseJudge
         return missing;
     }
 
-    /// <summary>Returns the name of the exemption in force for the invariant, unless the scenario forbids it.</summary>
+    /// <summary>
+    /// Returns the name of the excuse in force for the invariant. There is none if the scenario lists the invariant by
+    /// name, or forbids its exemptions.
+    /// </summary>
     private string? FindAllowedExcuse(Promise invariant) =>
         _expectations.Named.Contains(invariant) || _expectations.WithoutExemptions.Contains(invariant)
             ? null
             : FindExcuse(invariant);
 
     private string? FindExcuse(Promise invariant) => _activeExcuses.Where(each => each.Excuse.Excuses(invariant))
-        .Where(each => each.Excuse.AppliesWhen?.Invoke(_truth) != false)
+        .Where(each => AppliesNow(each.Excuse))
         .Select(each => each.Excuse.Name).FirstOrDefault();
+
+    /// <summary>Returns whether the excuse's further condition holds now; true if it has none.</summary>
+    private bool AppliesNow(Excuse excuse) => excuse.AppliesWhen?.Invoke(_truth) != false;
 
     private void RecordViolation(Promise invariant, string violationMessage)
     {
         if (_violations.ContainsKey(invariant.Id)) return;
         if (FindAllowedExcuse(invariant) is { } excuse) _excusedBy.Add(invariant.Id, excuse);
         var isExcused = _excusedBy.ContainsKey(invariant.Id);
+
+        // An exemption is "refused" if it would cover the violation, but the scenario has 'no-exemptions'. The report
+        // names it. Whether refused or not, an excuse means that the undetectable fault has damaged the data.
         var refusedExcuse = _expectations.WithoutExemptions.Contains(invariant) ? FindExcuse(invariant) : null;
         _exemptions.Copies.IsDamaged |= isExcused || refusedExcuse is not null;
         AnyFailed |= !isExcused;

@@ -15,17 +15,20 @@ namespace Ocf.Scenarios;
 /// each other.
 /// </para>
 /// <para>
-/// One repetition of a request, until it is answered, is allowed: the proof may have become invalid when the requester
-/// learned that another member had agreed with a later incarnation of the target. Each further repetition needs a view
-/// that knows of a still later incarnation.
+/// A requester may repeat an answered request once, and retry that repetition until it is answered too. The reason is
+/// that "the target is off" stops being proof when the requester learns that another member has seen a later
+/// incarnation of the target. Each further repetition needs a view that knows of a still later incarnation.
 /// </para>
 /// </remarks>
 internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
 {
-    // By requester: the targets that were reported off to it, those that it is fencing again nevertheless, and those
-    // for which that one allowed repetition has been answered.
+    // By requester: the targets that a fence device has reported off to it.
     private readonly NodeSet[] _reportedOff = new NodeSet[truth.Cluster.Nodes.Count];
+
+    // By requester: the targets that it has requested to fence again, although they were reported off.
     private readonly NodeSet[] _repeating = new NodeSet[truth.Cluster.Nodes.Count];
+
+    // By requester: the targets for which that repetition has been answered, so that no further one is allowed.
     private readonly NodeSet[] _repetitionAnswered = new NodeSet[truth.Cluster.Nodes.Count];
 
     // By requester: the incarnation to which the sets above belong.
@@ -38,8 +41,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     // By requester and target: the target's latest incarnation in the requester's view, as of the last request.
     private readonly ulong[,] _requestedIncarnations = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
 
-    // By requester and target: the requester's defect, if its last request must not succeed against that healthy
-    // target.
+    // By requester and target: set if the last request came from a node with a defect (see DescribeDefect), which
+    // should have let its healthy target fence first. That becomes a violation only if the power is then really cut.
     private readonly string?[,] _defects = new string?[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
     private readonly StopCauseTracker _causes = new(truth);
     private readonly LossyLinkExemption _lossyLink = new(truth);
@@ -79,16 +82,30 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         var target = truth.Cluster.NameOf(entry.Target);
         ResetIfRestarted(entry.By);
         _defects[entry.By.Index, entry.Target.Index] = null;
-        ref var requestedIncarnation = ref _requestedIncarnations[entry.By.Index, entry.Target.Index];
-        var incarnation = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
-        if (incarnation > requestedIncarnation) _repetitionAnswered[entry.By.Index] -= entry.Target;
-        requestedIncarnation = Math.Max(requestedIncarnation, incarnation);
+        AllowRepetitionForLaterIncarnation(entry);
         var isRepeated = _reportedOff[entry.By.Index].Contains(entry.Target);
         var wasRepeated = _repetitionAnswered[entry.By.Index].Contains(entry.Target);
         if ((isRepeated || wasRepeated) && !FencedOnceMoreExemption.Excuses(truth, wasRepeated))
             return $"{requester} has {target} fenced again and again, though it was told that {target} is off";
         if (isRepeated) _repeating[entry.By.Index] += entry.Target;
+        return CheckCause(entry, requester, target);
+    }
 
+    /// <summary>
+    /// Allows one more repetition if the requester's view knows of a later incarnation of the target than it did at the
+    /// previous request.
+    /// </summary>
+    private void AllowRepetitionForLaterIncarnation(FencingEntry entry)
+    {
+        ref var requestedIncarnation = ref _requestedIncarnations[entry.By.Index, entry.Target.Index];
+        var incarnation = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
+        if (incarnation > requestedIncarnation) _repetitionAnswered[entry.By.Index] -= entry.Target;
+        requestedIncarnation = Math.Max(requestedIncarnation, incarnation);
+    }
+
+    /// <summary>Returns a violation if the target was healthy, and nothing else justifies its fencing.</summary>
+    private string? CheckCause(FencingEntry entry, string requester, string target)
+    {
         // An operator's command, the no-quorum policy or a failure on the target justifies the request.
         if (truth.IsOrderedFenced(entry.Target)) return null;
         var fencesItself = entry.By == entry.Target && truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
@@ -99,9 +116,12 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
                 + "lossy link is fenced already";
         var decidedAt = GetDecisionTime(entry);
         if (ShouldHaveLost(entry, decidedAt)) _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
-        if (!truth.HadLastedLongEnough(truth.WellSince(entry.Target), decidedAt))
+
+        // A node is "well" if it is healthy and has good links to a majority. It is "faultless" if it is healthy and
+        // has no faulty link to a running node. So it is faultless but not well if too few others run for a majority.
+        var wasWell = truth.HadLastedLongEnough(truth.WellSince(entry.Target), decidedAt);
+        if (!wasWell)
         {
-            // A node without any fault still counts as unwell if too few others run to form a majority with it.
             var wasFaultless = truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt);
             if (!wasFaultless || DegradedMemberExemption.ExcusesMinority(truth, entry.Target, decidedAt)) return null;
             return $"{requester} has {target} fenced, which had no fault, while too few others were running";
@@ -114,10 +134,10 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>
-    /// Returns the time as of which a fencing request is judged. That is normally the time of the decision, because the
-    /// request may wait for a delay, a heuristic or an earlier level while the target stays out of the view. This
-    /// applies once per device, and a repetition counts as a new decision
-    /// (scenario <c>a-delayed-fencing-is-judged-as-of-its-decision</c>).
+    /// Returns the time as of which a fencing request is judged. That is normally when the coordinator decided to
+    /// fence, because the request may then wait for a delay, a heuristic or an earlier fencing level while the target
+    /// stays out of the view. One decision covers one request for each device. Any further request is a new decision,
+    /// and is judged as of now (scenario <c>a-delayed-fencing-is-judged-as-of-its-decision</c>).
     /// </summary>
     private long GetDecisionTime(FencingEntry entry)
     {
@@ -132,11 +152,16 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     /// Returns whether the requester should have lost the fencing race, because the target has long had no fault and
     /// nothing kept it from fencing first.
     /// </summary>
-    private bool ShouldHaveLost(FencingEntry entry, long decidedAt) =>
-        truth.Cluster.Properties.ImpairedNodeWaits
-            && truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt)
-        && (truth.Quorate(entry.Target) || !HasQuorumAlone(entry.By))
-        && !truth.Cluster.Fencing.Any(device => truth.FailsRequest(device.Index, entry.Target, entry.By));
+    private bool ShouldHaveLost(FencingEntry entry, long decidedAt)
+    {
+        if (!truth.Cluster.Properties.ImpairedNodeWaits) return false;
+        if (!truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt)) return false;
+        var isOnlyRequesterQuorate = !truth.Quorate(entry.Target) && HasQuorumAlone(entry.By);
+        if (isOnlyRequesterQuorate) return false;
+
+        // The roles are swapped here: could the target have fenced the requester?
+        return !truth.Cluster.Fencing.Any(device => truth.FailsRequest(device.Index, entry.Target, entry.By));
+    }
 
     /// <summary>
     /// Returns whether the node has quorum alone, through <c>two-node</c>, its votes or a tie-breaker. Its waiting
@@ -147,7 +172,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     {
         if (truth.Cluster.Quorum.TwoNode) return true;
         if (2 * truth.Cluster.Nodes[node.Index].Votes > truth.Cluster.Nodes.Sum(each => each.Votes)) return true;
-        return truth.Cluster.Quorum.Witness is null && (truth.ViewOf(node)?.Nodes - truth.RemoteNodes)?.Count == 1;
+        var membersInView = truth.ViewOf(node)?.Nodes - truth.RemoteNodes;
+        return truth.Cluster.Quorum.Witness is null && membersInView?.Count == 1;
     }
 
     /// <summary>
@@ -168,9 +194,9 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     {
         var requester = entry.By.Index;
         var target = entry.Target.Index;
-        // The fencing is mutual only if the requester was fenced in its current incarnation, since otherwise it lost
-        // power for another reason. Nor does a request of an earlier incarnation count, which a slow device executes
-        // now.
+        // The fencing is mutual if the target has fenced the requester before. That counts only if the requester is
+        // still off from that fencing, and made its own request (ByLife) in the incarnation that was fenced. A slow
+        // device may also execute the request of an earlier incarnation now.
         var incarnation = truth.LifeOf(entry.By);
         var isRequesterStillOff =
             _fencedIncarnations[requester] == incarnation && entry.ByLife == incarnation && !truth.HasPower(entry.By);

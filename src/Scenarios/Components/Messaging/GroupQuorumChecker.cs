@@ -9,6 +9,10 @@ namespace Ocf.Scenarios;
 /// the group's rule gives. A difference is a violation only once it has lasted, while the members stayed on the same
 /// nodes and the view had no fault.
 /// </summary>
+/// <remarks>
+/// A "difference" is a member whose last reported quorum state is not the expected one. A rule leaves the state "open"
+/// if the checker cannot tell which answer is right. "Yes" is then accepted, and "no" needs an exemption.
+/// </remarks>
 internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
 {
     /// <summary>
@@ -24,6 +28,8 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
 
     // The clients that have asked to join a group, keyed by the object that identifies each in its reports.
     private readonly OrderedDictionary<object, Member> _members = [];
+
+    // Predicts the quorum of groups that use dynamic voting (the rule LastView).
     private readonly PrimaryHistory _primaries = new(truth);
     private List<Difference> _differences = [];
 
@@ -38,15 +44,19 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
             if (truth.NewlyRaised[i] is (var node, ProgramTalked exchange))
                 hasChanged |= Apply(node, exchange);
         foreach (var difference in _differences)
-            if (difference.FaultFreeSince is { } since && IsOverdue(difference.View, since)
-                && !PrimaryInDoubtExemption.Excuses(truth, difference.OpenRule)
-                && !InheritedRuleExemption.Excuses(truth, difference.OpenRule))
+            if (IsViolation(difference))
                 return Describe(difference);
         if (hasChanged && _members.Count + _differences.Count > 0) _differences = [.. FindDifferences()];
         foreach (var difference in _differences)
             difference.FaultFreeSince = IsFaultFree(difference.View) ? difference.FaultFreeSince ?? truth.Now : null;
         return null;
     }
+
+    private bool IsViolation(Difference difference) =>
+        difference.FaultFreeSince is { } since
+        && IsOverdue(difference.View, since)
+        && !PrimaryInDoubtExemption.Excuses(truth, difference.OpenRule)
+        && !InheritedRuleExemption.Excuses(truth, difference.OpenRule);
 
     /// <summary>Applies a client's request or answer.</summary>
     /// <returns>False if it changes neither the members nor their quorum.</returns>
@@ -58,9 +68,11 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
         if (exchange.What is not (GroupChanged or GroupQuorumTold)) return false;
         if (!_members.TryGetValue(exchange.Program, out var member)) return false;
         if (exchange.What is GroupQuorumTold response) member.ReportedQuorum = response.IsQuorate;
-        else if (member.HasJoined) return false;
+
+        // Of the membership notifications, only the first matters: it completes the client's join.
+        var hasChanged = exchange.What is GroupQuorumTold || !member.HasJoined;
         member.HasJoined = true;
-        return true;
+        return hasChanged;
     }
 
     /// <summary>Finds the first member with a wrong quorum state, for each group in each view.</summary>
@@ -73,18 +85,19 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
             var oldest = partition.First();
             if (truth.ViewOf(oldest.Node) is not { } view) continue;
             var nodes = partition.Aggregate(NodeSet.Empty, (all, member) => all + member.Node);
+            // A member that joins without naming rules has default ones, and accepts those of the group.
             var rules =
                 partition.Select(member => member.Join.Rules).FirstOrDefault(memberRules => memberRules != default);
             var expected = GetExpectedQuorum(partition.Key.Group, rules, nodes, view);
-            GroupQuorumRule? openRule = expected is null && partition.All(member => member.ReportedQuorum == false)
-                ? rules.Quorum
-                : null;
-            IsExercised |= expected is not null || rules.Quorum == GroupQuorumRule.LastView;
+            var isOpenAndDenied = expected is null && partition.All(member => member.ReportedQuorum == false);
+            GroupQuorumRule? openRule = isOpenAndDenied ? rules.Quorum : null;
+            var usesDynamicVoting = rules.Quorum == GroupQuorumRule.LastView;
+            IsExercised |= expected is not null || usesDynamicVoting;
 
-            // If either answer could be right, "no" needs an exemption. Only a group without a rule may receive
-            // nothing.
-            if (rules.Quorum == GroupQuorumRule.LastView || partition.Any(member => member.ReportedQuorum is not null))
-                expected ??= true;
+            // If the state is open, expect "yes", so that a "no" becomes a difference, which needs an exemption. Null
+            // stays expected only if the group may have no rule at all, and no member has received a state.
+            var mustReceiveState = usesDynamicVoting || partition.Any(member => member.ReportedQuorum is not null);
+            if (mustReceiveState) expected ??= true;
             if (partition.FirstOrDefault(member => member.ReportedQuorum != expected) is not { } mismatched) continue;
 
             // Reuse a known difference, so that it keeps the time since which it has lasted.
@@ -119,6 +132,8 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
         if (truth.Now - since <= TimeoutInJoinIntervals * join.Ticks) return false;
         // A fault that has ended may also have broken a connection, in which case the view ends.
         var recovery = Math.Max(RecoveryInJoinIntervals * join.Ticks, 2 * token.Ticks + consensus.Ticks);
+
+        // The last time, up to the start of the difference, at which some member had a fault.
         var faultyAt = view.Members.Max(member => Math.Min(since, truth.WellSince(member.Node) ?? since));
         return truth.Now - faultyAt > recovery + TimeoutInJoinIntervals * join.Ticks;
     }

@@ -7,6 +7,11 @@ namespace Ocf.Scenarios;
 /// Records the primary partitions that groups with dynamic voting have attempted and formed, and derives which nodes
 /// must have group quorum.
 /// </summary>
+/// <remarks>
+/// A primary is a numbered set of nodes that had group quorum together. The nodes first record an attempt to form it,
+/// and then form it. An interrupted attempt may have succeeded elsewhere, so the next primary needs a majority of the
+/// last formed primary, and also of each attempt since.
+/// </remarks>
 internal sealed class PrimaryHistory(IExactTruth truth)
 {
     // By group: all primaries that were attempted, and the formed one with the highest number.
@@ -28,7 +33,8 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         for (var i = 0; i < truth.NewlyInstalled.Count; i++)
         {
             var view = truth.NewlyInstalled[i].View;
-            if (view.Newcomers != view.Nodes) _newcomers |= view.Newcomers;
+            var isFoundingView = view.Newcomers == view.Nodes;
+            if (!isFoundingView) _newcomers |= view.Newcomers;
         }
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
@@ -94,12 +100,15 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         // If no primary is known, the first one needs a majority of the configured nodes.
         if (highestKnownNumber == 0)
         {
+            // If all configured nodes are present, all of them count. Otherwise only the intact ones do.
             var firstVoters = nodes == voters ? nodes : intact;
             if (!hasSameNodes || !IsMajority(firstVoters, voters)) return false;
         }
 
-        return (_attemptsByGroup.GetValueOrDefault(group) ?? [])
-            .TrueForAll(tried => tried.Number < highestKnownNumber || IsMajority(intact | remembering, tried.Nodes));
+        var attempts = _attemptsByGroup.GetValueOrDefault(group) ?? [];
+        return attempts
+            .Where(tried => tried.Number >= highestKnownNumber)
+            .All(tried => IsMajority(intact | remembering, tried.Nodes));
     }
 
     /// <summary>

@@ -18,6 +18,7 @@ internal interface IConditionTruth
 /// Checks invariant L10 (true conditions): evaluates each fact, for each node and resource, on both a node's status
 /// snapshot and the ground truth. The node's answer must equal the truth, or be unknown with bounds that contain the
 /// truth. A fact that changes between the request and the answer is skipped, because it has two correct values.
+/// A fact is a function that conditions can call, such as <c>failcount</c> or <c>stable</c>.
 /// </summary>
 internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth fencing) : IChecker
 {
@@ -35,6 +36,9 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
             each => each.Text, each => Evaluate(LiveFacts.All[each.Fact], each.BuildArguments(each.Resource)));
 
     /// <summary>Compares a node's snapshot with the ground truth, and records the first difference.</summary>
+    /// <param name="queriedNode">The node that has answered the request.</param>
+    /// <param name="snapshot">Its answer.</param>
+    /// <param name="truthAtRequest">What <see cref="ReadTruth"/> returned when the request was sent.</param>
     public void Compare(
         NodeId queriedNode, ClusterSnapshot snapshot, IReadOnlyDictionary<string, object?> truthAtRequest)
     {
@@ -44,7 +48,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         {
             var snapshotIndex =
                 query.Resource < 0 ? -1 : snapshotResourceIds.IndexOf(truth.Cluster.Resources[query.Resource].Id);
-            // That node's cluster file may lack the resource.
+            // The queried node's cluster file may lack the resource or the node that the query is about.
             if (query.Resource >= 0 && snapshotIndex < 0) continue;
             if (query.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
             var actual = Evaluate(LiveFacts.All[query.Fact], query.BuildArguments(query.Resource));
@@ -52,7 +56,8 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
             var hasChangedSinceRequest = !Equals(actual, truthAtRequest.GetValueOrDefault(query.Text));
             if (hasChangedSinceRequest) continue;
             IsExercised = true;
-            if (MatchesTruth(query, reported, actual, snapshot.Details.Waits.Count > 0)) continue;
+            var hasWaitingPlan = snapshot.Details.Waits.Count > 0;
+            if (MatchesTruth(query, reported, actual, hasWaitingPlan)) continue;
             if (IsExcused(query, queriedNode, snapshot)) continue;
             _violation ??=
                 $"{truth.Cluster.NameOf(queriedNode)} says that {query.Text} is {FormatValue(reported)}, and it is "
@@ -67,9 +72,9 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         ("failcount", int count) => count <= (int?)actual,
         (_, CountBounds bounds) => actual is not int count || (bounds.Min <= count && count <= bounds.Max),
         (_, NodeBounds bounds) =>
-            actual is NodeSet nodes && (bounds.Certain - nodes).IsEmpty && (nodes - bounds.Possible).IsEmpty,
-        // The ground truth sees only calls of agents and devices, but a waiting plan (as between retries) is
-        // unfinished.
+            actual is NodeSet nodes && nodes.Contains(bounds.Certain) && bounds.Possible.Contains(nodes),
+        // The ground truth is "stable" whenever no agent or device is being called. A node rightly reports "not
+        // stable" while its plan waits, as between two retries, or while a fencing has yet to succeed.
         ("stable", false) when isWaiting || fencing.IsFencingPending => true,
         _ => reported.Equals(actual),
     };
@@ -83,7 +88,10 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         return StatusExemptions.Excuses(truth, answer);
     }
 
-    /// <summary>Lists each fact once for every node and resource that it accepts as an argument.</summary>
+    /// <summary>
+    /// Lists each fact once for every node and resource that it accepts as an argument. A fact without a node parameter
+    /// gets the node null, and one without a resource parameter gets the resource -1.
+    /// </summary>
     private IEnumerable<FactQuery> ListQueries() =>
         from fact in LiveFacts.All.Index()
         let parameterKinds = fact.Item.Parameters

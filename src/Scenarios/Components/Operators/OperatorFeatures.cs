@@ -6,6 +6,10 @@ namespace Ocf.Scenarios;
 /// The swarm features that add operator commands alongside the faults. Each feature is drawn for one in <c>OneIn</c>
 /// generated scenarios, and adds steps, written in YAML, to the scenario's draft.
 /// </summary>
+/// <remarks>
+/// A member is a node that is not remote, and <c>g1</c> is a resource group of the generated cluster. <c>OneOf</c>
+/// draws at random, so an item that is listed twice is twice as likely.
+/// </remarks>
 internal static class OperatorFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
@@ -35,6 +39,7 @@ internal static class OperatorFeatures
         {
             var startSecond = draft.OneOf("6", "14", "25");
             draft.AddStep($"at: {startSecond}s, edit: property set batch-limit=2");
+            // The client is killed within 10 ms of the edit: "6s..6010ms", for example.
             draft.AddStep($"at: {startSecond}s..{startSecond}010ms, kill-client: config");
         }),
         new("a restart under maintenance", OneIn: 6, RestartUnderMaintenance),
@@ -42,12 +47,18 @@ internal static class OperatorFeatures
             $"at: 5s..25s, for: 3s..15s, cluster-stop: {draft.OneOf(draft.Members)}")),
         new("a removed node", OneIn: 6, RemoveNode)
         {
-            Fits = draft => (draft.Members.Length > 2 || draft.IsPair || draft.HasRemotes)
-                && !draft.Cluster.ItemsOf("constraints").Any(each => (each as YamlMapping)?.Find("location") != null),
+            Fits = CanRemoveNode,
             Excludes = ["routers", "an opt-in cluster"],
         },
         new("a key rotation", OneIn: 8, draft => AddProcedure(draft, $"rotate-key: {draft.OneOf(draft.Members)}")),
     ];
+
+    /// <summary>
+    /// Returns whether the cluster has a node to spare, and no location constraint, which might name that node.
+    /// </summary>
+    private static bool CanRemoveNode(ScenarioDraft draft) =>
+        (draft.Members.Length > 2 || draft.IsPair || draft.HasRemotes)
+        && !draft.Cluster.ItemsOf("constraints").Any(each => (each as YamlMapping)?.Find("location") != null);
 
     /// <summary>Restarts a node under maintenance. The maintenance may end before or after the node is back.</summary>
     private static void RestartUnderMaintenance(ScenarioDraft draft)
@@ -63,6 +74,7 @@ internal static class OperatorFeatures
     {
         var startSecond = draft.OneOf("2", "3", "6", "14");
         draft.AddStep($"at: {startSecond}s, {step}");
+        // Up to 900 ms later: "6s..6900ms", for example.
         var shortlyAfterStart = $"{startSecond}s..{startSecond}900ms";
         var clientBehaviour = draft.OneOf("waits", "cancels", "dies");
         if (clientBehaviour == "dies") draft.AddStep($"at: {shortlyAfterStart}, kill-client: config");
@@ -75,20 +87,22 @@ internal static class OperatorFeatures
     /// </summary>
     private static void RemoveNode(ScenarioDraft draft)
     {
-        // Never remove the first member. Two members that are not configured as a pair both stay.
+        // Skip the first member. Skip the second too if there are only two, and they are not configured as a pair.
         var firstRemovable = draft.Members.Length == 2 && !draft.IsPair ? 2 : 1;
         var node = draft.OneOf(draft.Nodes.AsSpan(firstRemovable));
         if (draft.OneOf("by a file", "by commands", "by commands") == "by commands")
         {
             AddProcedure(draft, $"for: 5s..20s, remove-node: {node}");
 
-            // Add the node a second time, in case the first addition was refused. Otherwise this tests a repetition.
+            // The end of the step's 'for' adds the node back. Add it once more, in case that addition was refused. If
+            // it was not, this tests a repeated addition.
             draft.AddStep($"at: 36s..40s, add-node: {node}");
             if (draft.Members.Length > 2 && draft.OneOf("one", "one", "two") == "two")
                 AddProcedure(draft, $"for: 5s..20s, remove-node: {draft.Members[0]}");
             return;
         }
 
+        // The two remaining members can use two-node if each has one vote, and no device fences by a watchdog.
         var canPair = draft.Members.Length == 3 && draft.Members.Contains(node)
             && draft.Members.All(each => each == node || draft.GetNodeSetting(each, "votes") is "" or "1")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>()

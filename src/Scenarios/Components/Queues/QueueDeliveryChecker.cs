@@ -10,15 +10,22 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<QueueDeliveryChecker.User>(truth)
 {
+    // By the text of a message: the queue into which it was put, and the number that the queue gave it.
     private readonly Dictionary<string, string> _queueByText = [];
     private readonly Dictionary<string, ulong> _numberByText = [];
+
+    // An attempt is one delivery of a message to a worker. The attempts at each message are numbered.
     private readonly HashSet<(ulong Number, ulong Attempt)> _deliveredAttempts = [];
+
+    // By message number: the highest attempt that was delivered.
     private readonly Dictionary<ulong, ulong> _lastAttempts = [];
+
+    // The numbers of the messages whose finish the queue has confirmed.
     private readonly HashSet<ulong> _finished = [];
     private readonly FailedMessageChecker _failureChecker = new();
     private readonly StrictOrderChecker _orderChecker = new();
 
-    // A worker that is lost may never learn that it has finished its message.
+    // The numbers of the messages that a worker has asked to finish. A lost worker may never receive the confirmation.
     private readonly HashSet<ulong> _mayBeFinished = [];
 
     protected override User? CreateClientState(Message firstMessage) => firstMessage switch
@@ -33,6 +40,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
 
     protected override bool WaitsForQuorum => true;
 
+    /// <summary>Names the first message that a waiting worker could receive; null if there is none.</summary>
     protected override string? DescribeAwaitedAnswer(User client)
     {
         if (client.OpenRequest is not TakeFromQueue) return null;
@@ -48,6 +56,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
 
     protected override string? CheckMessage(User client, Message what)
     {
+        // A request opens a call, and an answer closes it. The answer to a put carries the message's number.
         var openRequest = client.OpenRequest;
         client.OpenRequest = what as ClientRequest;
         switch (what)
@@ -71,6 +80,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
             case StateChanged { Result: (StateOutcome.Done, var number, _) } when openRequest is PutWithOrder put:
                 return CheckMessageNumber(put.Text, number);
             case ReturnToQueue when client.CurrentMessage is { } returned:
+                // The worker gives the message back unseen, so the same attempt may be delivered again.
                 _deliveredAttempts.Remove((returned.Number, returned.Attempt));
                 client.CurrentMessage = null;
                 return null;
@@ -92,6 +102,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
                 _mayBeFinished.Add(message.Number);
                 return null;
             case QueueTold when openRequest is FinishInQueue && client.CurrentMessage is { } message:
+                // The queue has confirmed the finish.
                 var isFirstFinish = _finished.Add(message.Number);
                 return isFirstFinish && _lastAttempts[message.Number] == message.Attempt
                     ? null
@@ -122,6 +133,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
             : CheckMessageNumber(text, number);
     }
 
+    /// <summary>What the checker knows about one client of a queue, such as a producer or a worker.</summary>
     internal sealed class User(string queue)
     {
         public string Queue => queue;

@@ -6,8 +6,9 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Checks that any two views that their nodes consider quorate share at least one member. Any two majorities overlap,
 /// so the views need not be observed at the same instant. A two-node cluster cannot guarantee this and relies on
-/// fencing instead, so there at most one node may consider the other off. Where a rule moves quorum,
-/// <see cref="QuorumSuccessionChecker"/> decides which view is outdated.
+/// fencing instead, so there at most one node may consider the other off. Some quorum rules, such as a witness, can
+/// pass quorum on to a disjoint view. That is allowed if <see cref="QuorumSuccessionChecker"/> finds a chain of
+/// overlapping quorate views between the two, because the earlier one is then merely outdated.
 /// </summary>
 internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
 {
@@ -28,43 +29,51 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
             {
                 if (right.Index <= left.Index || !truth.Quorate(right)) continue;
                 if (truth.ViewOf(right) is not { } rightView || leftView.Nodes.Overlaps(rightView.Nodes)) continue;
-                var isPair = AreHalvesOfPair(leftView, rightView) || AreHalvesOfPair(rightView, leftView);
-                if (isPair && truth.Cluster.Properties is { FencingEnabled: true, StartupFencing: true }
-                    && truth.GetSimulatorTruthOrSkip("that only one half of a pair takes the other for off")
-                        is { } exact)
-                {
-                    if (!MayActAlone(exact, left, right) || !MayActAlone(exact, right, left)) continue;
-                    return $"{truth.Cluster.NamesOf(NodeSet.Of(left) + right)} both have quorum, and each takes the "
-                        + "other for off";
-                }
-
-                if (SplitPairExemption.Excuses(truth, isPair)) continue;
-                if (_succession.AreConnected(leftView, rightView)) continue;
-                return $"{truth.Cluster.NameOf(left)} is quorate with {truth.Cluster.NamesOf(leftView.Nodes)}, and "
-                    + $"{truth.Cluster.NameOf(right)} with {truth.Cluster.NamesOf(rightView.Nodes)}";
+                if (CheckDisjointViews(left, leftView, right, rightView) is { } splitBrain) return splitBrain;
             }
         }
 
         return null;
     }
 
+    /// <summary>Judges two nodes that both have quorum, in views without a common member.</summary>
+    private string? CheckDisjointViews(NodeId left, View leftView, NodeId right, View rightView)
+    {
+        var isPair = AreHalvesOfPair(leftView, rightView) || AreHalvesOfPair(rightView, leftView);
+        var isFencedPair = isPair && truth.Cluster.Properties is { FencingEnabled: true, StartupFencing: true };
+        if (isFencedPair
+            && truth.GetSimulatorTruthOrSkip("that only one half of a pair takes the other for off") is { } exact)
+        {
+            if (!MayActAlone(exact, left, right) || !MayActAlone(exact, right, left)) return null;
+            return $"{truth.Cluster.NamesOf(NodeSet.Of(left) + right)} both have quorum, and each takes the "
+                + "other for off";
+        }
+
+        if (SplitPairExemption.Excuses(truth, isPair)) return null;
+        if (_succession.AreConnected(leftView, rightView)) return null;
+        return $"{truth.Cluster.NameOf(left)} is quorate with {truth.Cluster.NamesOf(leftView.Nodes)}, and "
+            + $"{truth.Cluster.NameOf(right)} with {truth.Cluster.NamesOf(rightView.Nodes)}";
+    }
+
     /// <summary>
-    /// Returns whether one node of a pair may act for the cluster: it considers its peer off, and is not fenced itself.
+    /// Returns whether one node of a pair may act for the cluster: it considers its peer off, and has itself neither
+    /// been fenced, nor lost its storage, nor left.
     /// </summary>
     private static bool MayActAlone(IServiceTruth exact, NodeId node, NodeId peer) =>
         exact.KnownOffOn(node).Contains(peer) && !exact.Fenced(node) && exact.HasStorage(node) && !exact.IsLetGo(node);
 
     /// <summary>
-    /// Returns whether the views are the two halves of a two-node cluster. A view may count votes by an earlier cluster
-    /// file. One node of a pair that is quorate beside a majority does not qualify, and is never exempt.
+    /// Returns whether the views are the two halves of a two-node cluster, by the cluster file with which the first
+    /// view counts its votes. That may be an earlier revision. If a pair has grown, and one of its nodes is quorate
+    /// alone beside a majority of the larger cluster, the two views are not halves of a pair.
     /// </summary>
     private bool AreHalvesOfPair(View view, View other)
     {
         var cluster =
             truth.GetSimulatorTruthOrSkip("the votes by which each view counts")?.VotesOf(view) ?? truth.Cluster;
-        var mayBePair =
-            truth.Exemptions.Quorums.ExpectedWinners?.MayBeTwoNode
-                ?? (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode);
+        // The predictor of quorum exists only once the cluster has had zones or further quorum rules.
+        var predictor = truth.Exemptions.Quorums.ExpectedWinners;
+        var mayBePair = predictor?.MayBeTwoNode ?? (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode);
         return mayBePair
             && cluster.MemberNodes.Contains(other.Nodes - truth.RemoteNodes)
             && ((view.Nodes | other.Nodes) - truth.RemoteNodes).Count == 2;

@@ -3,6 +3,11 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// The swarm features that add tie-breakers and other quorum rules, and the faults that target those rules.
 /// </summary>
+/// <remarks>
+/// Each feature is drawn for one in <c>OneIn</c> scenarios that it fits, and is never combined with the features that
+/// it excludes by name. Steps from 120 s on run after the swarm's random faults. <c>OneOf</c> draws at random, so an
+/// item that is listed twice is twice as likely.
+/// </remarks>
 internal static class QuorumRuleFeatures
 {
     private static readonly string[] FeaturesIncompatibleWithRules =
@@ -11,12 +16,14 @@ internal static class QuorumRuleFeatures
     private static readonly string[] ZoneFeatures =
         ["zones", "quorum scopes", "a site is cut off", "a change of zones", "a change of scope"];
 
+    // The features that decide how a run ends.
     private static readonly string[] FinalFaultFeatures =
     [
         "a lost majority", "a restore", "failover without fencing", "a node stays degraded", "a core returns",
         "a last split", "successive losses",
     ];
 
+    // The algorithms of an arbiter are named as in Corosync: ffsplit is "fifty-fifty split", lms "last man standing".
     private static readonly Rule[] Rules =
     [
         new("last-man-standing", OneIn: 5, DrawLastManStanding, [.. ZoneFeatures, "unequal votes", "a replaced disk"],
@@ -43,13 +50,13 @@ internal static class QuorumRuleFeatures
             Excludes = [.. Rules.Select(each => each.Name)],
         },
         CreateRuleFault("a change of quorum rules", oneIn: 4, AddRuleChange),
-        CreateRuleFault("alternating halves", 3, AddAlternatingHalves, "failover without fencing"),
-        CreateRuleFault("a last split", 4, AddLastSplit, FinalFaultFeatures),
-        CreateRuleFault("successive losses", 4, AddSuccessiveLosses, FinalFaultFeatures),
+        CreateRuleFault("alternating halves", oneIn: 3, AddAlternatingHalves, "failover without fencing"),
+        CreateRuleFault("a last split", oneIn: 4, AddLastSplit, FinalFaultFeatures),
+        CreateRuleFault("successive losses", oneIn: 4, AddSuccessiveLosses, FinalFaultFeatures),
         CreateWitnessFault("a replaced witness", oneIn: 4, AddNewWitness),
         CreateWitnessFault("a change of witness after a loss", oneIn: 3, AddChangeOfWitness),
         CreateWitnessFault("a reinstalled cluster", oneIn: 5, AddReinstallation),
-        CreateWitnessFault("a copy at the witness", 4, AddClusterCopy, "an arbitrated ticket"),
+        CreateWitnessFault("a copy at the witness", oneIn: 4, AddClusterCopy, "an arbitrated ticket"),
         CreateRuleFault("a planned reboot of each half", oneIn: 4, AddReboots),
     ];
 
@@ -82,9 +89,14 @@ internal static class QuorumRuleFeatures
 
     private static bool HasZones(ScenarioDraft draft) => draft.GetNodeSetting(draft.Members[0], "zone") != "";
 
+    /// <summary>
+    /// Returns whether the cluster suits <c>last-man-standing</c>: it has more than two members, no zones, and no
+    /// member with more than the default single vote.
+    /// </summary>
     private static bool CanShrink(ScenarioDraft draft) => draft.Members.Length > 2 && !HasZones(draft)
         && draft.Members.All(node => draft.GetNodeSetting(node, "votes") is "" or "0");
 
+    /// <summary>Draws a <c>quorum</c> section for the rule, and keeps the draft's <c>wait-for-all</c>.</summary>
     private static string FormatQuorumSection(ScenarioDraft draft, Rule rule) =>
         "{" + rule.DrawKeys(draft)
         + (draft.GetSetting("quorum", "wait-for-all") == "true" ? ", wait-for-all: true" : "") + "}";
@@ -111,6 +123,10 @@ internal static class QuorumRuleFeatures
             $", heuristics: {{mode: {draft.OneOf("on", "sync", "off")}, timeout: 1s, interval: 5s, "
             + "exec: {uplink: /bin/true}}");
 
+    /// <summary>
+    /// Adds a step that switches to a random quorum rule. A cluster that has a rule may also switch to a plain
+    /// majority, or to <c>two-node</c>.
+    /// </summary>
     private static void AddRuleChange(ScenarioDraft draft)
     {
         var canPair = draft.Members.Length == 2 && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")
@@ -131,8 +147,8 @@ internal static class QuorumRuleFeatures
         device.Find("fails") is null && (device.Find("delay") as YamlMapping)?.TextOf("n2") == "3s";
 
     /// <summary>
-    /// Lets one half work alone, and then fails it at about the time when the other half returns, possibly without its
-    /// writes.
+    /// Takes the first half away, so that the second works alone. Then fails the second half at about the time when the
+    /// first returns, so that the first may not have received the second's writes.
     /// </summary>
     private static void AddAlternatingHalves(ScenarioDraft draft)
     {
@@ -176,6 +192,7 @@ internal static class QuorumRuleFeatures
     private static void AddNewWitness(ScenarioDraft draft)
     {
         draft.AddStep("at: 120s, power-on: all");
+        // Three devices mean three quorum disks, of which the third is failed.
         if (FindWitnessSection(draft)?.ItemsOf("device") is [_, _, YamlScalar third])
             draft.AddStep($"at: 129s, fail-witness: {{name: {third.Value}}}");
         draft.AddStep("at: 130s, fail-witness: {how: wipe}");
@@ -214,6 +231,7 @@ internal static class QuorumRuleFeatures
     /// </summary>
     private static void AddClusterCopy(ScenarioDraft draft)
     {
+        // Only an arbiter has a host. With a quorum disk, the copy is always restored from a backup.
         var how =
             FindWitnessSection(draft)?.Find("host") is null ? "restored" : draft.OneOf("cloned", "cloned", "restored");
         draft.AddStep("at: 120s, power-on: all");

@@ -10,13 +10,21 @@ namespace Ocf.Scenarios;
 /// order of id, each quorate view must share a member with the next. That member has left the earlier view, and knows
 /// what was committed in it. Each new quorate view must also be entitled to quorum by some rule.
 /// </summary>
+/// <remarks>
+/// A recovery or a restore is an operator's way to begin a new history, which may break the chain. So may the loss of
+/// all disks that remember a view. Both need an exemption.
+/// </remarks>
 internal sealed class QuorumSuccessionChecker(ITruth truth)
 {
     private const int MaxViews = 10_000;
 
-    // The quorate views in order of id, and for each the number of recoveries and restores that came before it.
+    // The quorate views in order of id.
     private readonly List<View> _views = [];
+
+    // By view: the number of recoveries and restores that came before it. Absent means none.
     private readonly Dictionary<ViewId, int> _recoveriesBefore = [];
+
+    // By node: its last quorate view that was checked.
     private readonly View?[] _lastViewByNode = new View?[truth.Cluster.Nodes.Count];
 
     // True if the cluster had quorum below protocol level 4, or if its founders have no majority when counted by zones.
@@ -35,24 +43,39 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
             if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
             if (ReferenceEquals(_lastViewByNode[node.Index], view)) continue;
             _lastViewByNode[node.Index] = view;
+            var isFoundingView = view.Newcomers == view.Nodes;
             _wasFoundedWithoutZones |= view.Level < FeatureLevel.FoundingZones
-                || (view.Newcomers == view.Nodes && !VoteMajority.IsHeldBy(view.Nodes, truth.Cluster));
-            var exact = History.HasQuorumRules
-                ? truth.GetSimulatorTruthOrSkip("that quorum moves only as its rules allow")
-                : null;
-            if (exact is not null && IndexOf(view) < 0
-                && _views.Find(each => IsForgotten(each, view)) is { } forgotten && !IsForgettingExcused())
-                return $"{Describe(view)} has quorum, and no disk in it remembers {Describe(forgotten)}";
-            if (InsertIfNew(view) is not { } index || exact is null) continue;
-            var isQuorumJustified = IsEntitledToQuorum(index, truth.Cluster, exact.Witness)
-                || VotesInTransitionExemption.ExcusesQuorum(
-                    exact, view, file => IsEntitledToQuorum(index, file, exact.Witness))
-                || ZonesNotStoredExemption.Excuses(exact, view, _wasFoundedWithoutZones);
-            if (!isQuorumJustified) return $"{Describe(view)} has quorum, which no rule gives it";
-            if ((FindGap(index - 1) ?? FindGap(index)) is { } gap && !FoundedAnewExemption.Excuses(truth)) return gap;
+                || (isFoundingView && !VoteMajority.IsHeldBy(view.Nodes, truth.Cluster));
+            if (RecordAndCheck(view) is { } violation) return violation;
         }
 
         return null;
+    }
+
+    /// <summary>Adds a quorate view to the history, and checks it if it is new.</summary>
+    private string? RecordAndCheck(View view)
+    {
+        // Null if nothing is to be checked: the cluster has no rule that moves quorum, or this is not the simulator.
+        var exact = History.HasQuorumRules
+            ? truth.GetSimulatorTruthOrSkip("that quorum moves only as its rules allow")
+            : null;
+        if (exact is not null && IndexOf(view) < 0)
+        {
+            var forgotten = _views.Find(each => IsForgotten(each, view));
+            if (forgotten is not null && !IsForgettingExcused())
+                return $"{Describe(view)} has quorum, and no disk in it remembers {Describe(forgotten)}";
+        }
+
+        if (InsertIfNew(view) is not { } index || exact is null) return null;
+        var isQuorumJustified = IsEntitledToQuorum(index, truth.Cluster, exact.Witness)
+            || VotesInTransitionExemption.ExcusesQuorum(
+                exact, view, file => IsEntitledToQuorum(index, file, exact.Witness))
+            || ZonesNotStoredExemption.Excuses(exact, view, _wasFoundedWithoutZones);
+        if (!isQuorumJustified) return $"{Describe(view)} has quorum, which no rule gives it";
+
+        // The view must share a member with its predecessor in the history, and with its successor.
+        var gap = FindGap(index - 1) ?? FindGap(index);
+        return gap is not null && !FoundedAnewExemption.Excuses(truth) ? gap : null;
     }
 
     /// <summary>Whether quorum has passed from one of the two views to the other, through common members.</summary>
@@ -61,6 +84,7 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
         if (!History.HasQuorumRules) return false;
         var from = IndexOf(first);
         var to = IndexOf(second);
+        // A negative index means that one of the views is not in the history.
         for (var i = Math.Min(from, to); i < Math.Max(from, to); i++)
             if (i < 0 || !_views[i].Nodes.Overlaps(_views[i + 1].Nodes))
                 return FoundedAnewExemption.Excuses(truth);
@@ -88,8 +112,8 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     }
 
     /// <summary>
-    /// Returns whether a known view has been forgotten: the new view's id is not higher, and a common member has a
-    /// newer disk. Ids restart below a view that no remaining disk remembers.
+    /// Returns whether the new view shows that a known view has been forgotten. View ids normally grow. If the new id
+    /// is not higher, and a common member has a newer disk, the ids have restarted because the old disks were lost.
     /// </summary>
     private bool IsForgotten(View known, View view) => known.Id.Packed >= view.Id.Packed
         && !(known.Nodes & view.Nodes).Where(node => GetDiskNumber(known, node) < GetDiskNumber(view, node)).IsEmpty;
@@ -124,31 +148,41 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
         // Positive for a majority of the votes, and zero for a tie.
         var voteMargin = VoteMajority.CompareToRest(view.Nodes, file);
         if (voteMargin > 0 || rules.TwoNode) return true;
+
+        // A plug-in may break a tie. With last-man-standing, its preference is added further below.
         if (rules.LastManStanding is null)
         {
             var plugInMargin = VoteMajority.GetPlugInTiePreference(view.Nodes, file.MemberNodes, file);
             if (plugInMargin != 0) return plugInMargin > 0;
         }
+
+        // An earlier view may have handed its deciding vote (a witness's or the tie-breaker's) to members of this one.
         var wasHandedOver = History.ExpectedWinners?.Handovers.HoldsHandedOverVote(view, file) == true;
         if (rules.Witness is not null)
         {
+            // A witness breaks only ties, except for an arbiter with the algorithm lms ("last man standing").
             var witnessDecides = voteMargin == 0 || rules.Device is { Algorithm: DeviceAlgorithm.Lms };
             if (!witnessDecides) return false;
             var containsPreviousView = index > 0 && view.Nodes.Contains(_views[index - 1].Nodes);
             if (wasHandedOver || containsPreviousView) return true;
+
+            // Otherwise the witness must have voted for some of these members, in this view or an earlier one.
             return witness.Grants.Exists(
                 grant => view.Nodes.Contains(grant.Members) && grant.View.Packed <= view.Id.Packed);
         }
 
-        // The most favourable electorate possible is the members of an earlier view plus the current members.
+        // The checker does not know which electorate the members have stored, so it accepts the most favourable one:
+        // the members of any earlier view, or all configured members, together with the members of this view.
         var earlierElectorates = _views.Take(index).Select(each => each.Nodes).Append(file.MemberNodes).ToList();
         if (rules.LastManStanding is not null)
             voteMargin =
                 earlierElectorates.Max(each => VoteMajority.CountVoteMargin(view.Nodes, each | view.Nodes, file)
                     + VoteMajority.GetPlugInTiePreference(view.Nodes, each | view.Nodes, file));
-        return voteMargin > 0
-            || (voteMargin == 0 && (wasHandedOver || earlierElectorates.Exists(
-                each => view.Nodes.Overlaps(VoteMajority.FindAutoTieBreaker(each, file)))));
+        if (voteMargin != 0) return voteMargin > 0;
+
+        // A tie is won with a handed-over vote, or with the node that auto-tie-breaker names.
+        return wasHandedOver
+            || earlierElectorates.Exists(each => view.Nodes.Overlaps(VoteMajority.FindAutoTieBreaker(each, file)));
     }
 
     private string Describe(View view) => $"view {view.Id} of {truth.Cluster.NamesOf(view.Nodes)}";

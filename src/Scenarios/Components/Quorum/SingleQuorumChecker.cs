@@ -12,11 +12,11 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
 {
-    // The incarnation in which each node, or a member of its view, saw all others; 0 for none.
+    // By node: the incarnation in which it, or a member of its view, saw all others; 0 for none, or without a view.
     private readonly int[] _seenAllInIncarnation = new int[truth.Cluster.Nodes.Count];
 
-    // The last incarnation in which each node had seen all others, and since which view. The node may have reported
-    // that to its peers and then crashed.
+    // By node: the same fact, but kept when the node crashes, and with the view since which it holds. The node may
+    // have passed the fact on to its peers before the crash, and they may still rely on it.
     private readonly (ulong Incarnation, ViewId Since)[] _lastSeenAll = new (ulong, ViewId)[truth.Cluster.Nodes.Count];
 
     // The nodes that were fenced or have left, and have had no quorum since.
@@ -28,6 +28,8 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
 
     // When each node last had quorum, in any incarnation; null for never.
     private readonly long?[] _lastQuorateAt = new long?[truth.Cluster.Nodes.Count];
+
+    // The nodes that had quorum at the previous check.
     private NodeSet _quorate;
 
     private readonly DisjointPartitionsChecker _partitions = new(truth);
@@ -41,7 +43,8 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     public string? Look()
     {
         TrackWhoHasSeenAll();
-        var mayNeedWaitForAll = truth.Cluster.Quorum.Waits || truth.Exemptions.Quorums.HasQuorumRules;
+        var hasWaitForAll = truth.Cluster.Quorum.Waits;
+        var mayNeedWaitForAll = hasWaitForAll || truth.Exemptions.Quorums.HasQuorumRules;
         if (mayNeedWaitForAll && FindWaitForAllViolation() is { } violation) return violation;
         if (_scopedStarts.Check() is { } start) return start;
         return FindStartWithoutQuorum() ?? _histories.Check() ?? _partitions.Look();
@@ -55,6 +58,7 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     {
         foreach (var node in truth.Cluster.AllNodes)
         {
+            // A node that has lost quorum since the previous check had it until now.
             if (_quorate.Contains(node) || truth.Quorate(node)) _lastQuorateAt[node.Index] = truth.Now;
             _quorate = truth.Quorate(node) ? _quorate + node : _quorate - node;
         }
@@ -136,6 +140,7 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     private void TrackDeparture(NodeId node)
     {
         // A node that was allowed to leave counts as gone, even if it freezes or loses power before learning so.
+        // It is back once it has quorum again, except in the incarnation that was fenced.
         if (truth.IsLetGo(node) || truth.Fencing.IsConfirmed(node)) _departed += node;
         else if (truth.Quorate(node) && _fencedIncarnation[node.Index] != truth.LifeOf(node)) _departed -= node;
         if (truth.Fencing.IsConfirmed(node) && truth.Quorate(node)) _fencedIncarnation[node.Index] = truth.LifeOf(node);
@@ -147,7 +152,8 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     /// </summary>
     private bool HasSeenAll(View view)
     {
-        if (_departed.Contains(GetAbsentNodes(view))) return true;
+        var haveAllAbsentNodesDeparted = _departed.Contains(GetAbsentNodes(view));
+        if (haveAllAbsentNodesDeparted) return true;
         foreach (var member in view.Nodes)
             if (_seenAllInIncarnation[member.Index] == truth.LifeOf(member) || HadSeenAllBeforeView(member, view))
                 return true;
@@ -160,6 +166,7 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
         return view.IncarnationOf(member) == incarnation && view.Id.CompareTo(since) >= 0;
     }
 
+    /// <summary>Returns whether each of the nodes has departed or has no power.</summary>
     private bool AreOff(NodeSet nodes)
     {
         foreach (var node in nodes - _departed)

@@ -10,6 +10,11 @@ namespace Ocf.Scenarios;
 /// checks the same constraints once the cluster is at rest. While a change propagates, only constraints that are in all
 /// recent revisions apply.
 /// </summary>
+/// <remarks>
+/// Each <c>Find…</c> method returns the reason why an action is wrong, or null. An <see cref="InRole"/> is a resource
+/// in any role, or in the promoted one. In a dependency, <c>First</c> must run before <c>Then</c>. An action's
+/// <c>Order</c> is the coordinator's request for it.
+/// </remarks>
 internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
 {
     private readonly UnseenChangeExemption _unseenChange = new(truth);
@@ -22,8 +27,9 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     public bool IsExercised { get; private set; }
 
     /// <summary>The recently replaced files, the newest one, and those that the nodes run.</summary>
-    private IEnumerable<ClusterConfiguration> RecentFiles => _replacedFiles.Select(each => each.File).Append(_newest)
-        .Concat(truth.Nodes.Select(node => truth.Revisions.ElementAtOrDefault(truth.ChangeOn(node)) ?? _newest));
+    private IEnumerable<ClusterConfiguration> RecentFiles => _replacedFiles.Select(each => each.File)
+        .Append(_newest)
+        .Concat(truth.Nodes.Select(GetFileAppliedOn));
 
     public string? Look()
     {
@@ -35,11 +41,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         _leftAlone.RecordMissingTickets();
         foreach (var begun in truth.NewlyStartedActions)
         {
-            var subject = new InRole(begun.Resource, begun.Action is AgentAction.Promote or AgentAction.Demote);
-            var violation = begun.Action is AgentAction.Stop or AgentAction.Demote
-                ? FindRunningDependent(begun) ?? FindUndemotedPrimary(begun) ?? FindMissingNotification(begun)
-                : FindMissingPrerequisite(begun, subject) ?? FindAntiColocationConflict(begun, subject)
-                    ?? FindBan(begun) ?? FindCapacityShortage(begun);
+            var violation = FindViolation(begun);
             if (violation is not null)
                 return $"{_newest.NameOf(begun.Node)} gets the {begun.Action.Word()} of "
                     + $"{_newest.Resources[begun.Resource].Id}, although {violation}";
@@ -48,12 +50,29 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         return null;
     }
 
+    private ClusterConfiguration GetFileAppliedOn(NodeId node) =>
+        truth.Revisions.ElementAtOrDefault(truth.ChangeOn(node)) ?? _newest;
+
+    private string? FindViolation(StartedAction begun)
+    {
+        if (begun.Action is AgentAction.Stop or AgentAction.Demote)
+            return FindRunningDependent(begun) ?? FindUndemotedPrimary(begun) ?? FindMissingNotification(begun);
+        var subject = new InRole(begun.Resource, IsPromoted: begun.Action is AgentAction.Promote);
+        return FindMissingPrerequisite(begun, subject)
+            ?? FindAntiColocationConflict(begun, subject)
+            ?? FindBan(begun)
+            ?? FindCapacityShortage(begun);
+    }
+
+    /// <summary>Returns whether the node began the action without a request from the coordinator.</summary>
+    private static bool IsBegunByNodeItself(StartedAction begun) => begun.Order.At == 0;
+
     /// <summary>
     /// Reports an action that a node began by itself without notifying the agent. The coordinator's notifications are
     /// checked by <c>missed_news</c>.
     /// </summary>
     private static string? FindMissingNotification(StartedAction begun) =>
-        begun is { IsUnannounced: true, Order.At: 0 } ? "its agent was not notified of that" : null;
+        begun.IsUnannounced && IsBegunByNodeItself(begun) ? "its agent was not notified of that" : null;
 
     /// <summary>
     /// Reports a resource that must run before this one, and does not run on enough nodes or on this node.
@@ -65,8 +84,9 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             // A migrating resource is already running.
             if (dependency.Then != subject || begun.Action == AgentAction.MigrateTo) continue;
             var present = dependency.First.GetTruth(truth).PresentOn;
-            if (IsMet(present) || _unseenChange.ExcusesMissingPrerequisite(
-                begun.Order, dependency.First.Resource, present, IsMet)) continue;
+            if (IsMet(present)) continue;
+            if (_unseenChange.ExcusesMissingPrerequisite(begun.Order, dependency.First.Resource, present, IsMet))
+                continue;
             return $"it follows {dependency.First.Describe(_newest)}, which is "
                 + (present.IsEmpty ? "on no node" : $"only on {_newest.NamesOf(present)}");
 
@@ -87,16 +107,17 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         {
             var prerequisite = dependency.First.GetTruth(truth);
             var thisNode = NodeSet.Of(begun.Node);
-            if ((begun.Action == AgentAction.Demote && !dependency.First.IsPromoted)
-                || !prerequisite.PresentOn.Contains(thisNode))
-                continue;
+            // A demotion harms only a dependent that needs the promoted role.
+            var isHarmlessDemotion = begun.Action == AgentAction.Demote && !dependency.First.IsPromoted;
+            if (isHarmlessDemotion || !prerequisite.PresentOn.Contains(thisNode)) continue;
             var isOnlyInstance =
                 _newest.Resources[begun.Resource].CloneOptions is null && prerequisite.ActiveOn == thisNode;
             var dependent = dependency.Then.GetTruth(truth);
             // A local dependency concerns this node. Any other concerns all nodes, if this is the only instance.
-            var remoteScope = isOnlyInstance ? truth.Nodes : default;
-            var dependentNodes =
-                (dependent.PresentOn - dependent.DemotedOnRecord) & (dependency.IsLocal ? thisNode : remoteScope);
+            var remoteScope = isOnlyInstance ? truth.Nodes : NodeSet.Empty;
+            var affectedNodes = dependency.IsLocal ? thisNode : remoteScope;
+            // An instance counts as demoted once its agent has recorded the demotion, even if the role continues.
+            var dependentNodes = (dependent.PresentOn - dependent.DemotedOnRecord) & affectedNodes;
             foreach (var node in dependentNodes)
             {
                 if (IsExcused(begun, dependency.Then, node)) continue;
@@ -117,9 +138,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     {
         var group = GetGroup(begun.Resource);
         var role = truth.Promotion(begun.Resource);
-        var wasDisabledEarlier = begun.Action == AgentAction.Stop && truth.DisabledSince(group) < truth.Now;
-        // The order's time is zero if the node has begun the action by itself.
-        if (!wasDisabledEarlier || begun.Order.At == 0 || role.StartedOn.Contains(begun.Node)) return null;
+        var isStopAfterDisable = begun.Action == AgentAction.Stop && truth.DisabledSince(group) < truth.Now;
+        if (!isStopAfterDisable || IsBegunByNodeItself(begun) || role.StartedOn.Contains(begun.Node)) return null;
         var tied = RelatedGroups.Find(group, _newest);
         foreach (var node in role.ActiveOn - role.DemotedOnRecord)
         {
@@ -168,12 +188,18 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
             ? null
             : "what runs there leaves too little capacity";
 
+        // The default placement strategy ignores capacities.
         bool Fits(ClusterConfiguration file, List<int> otherResources) =>
             file.Properties.PlacementStrategy == PlacementStrategy.Default
-            || file.Resources[begun.Resource].Utilization.All(requirement => requirement.Value <= 0
-                || requirement.Value
-                    + otherResources.Sum(each => AmountOf(file.Resources[each].Utilization, requirement.Key))
-                    <= AmountOf(file.Nodes[begun.Node.Index].Utilization, requirement.Key));
+            || file.Resources[begun.Resource].Utilization
+                .All(requirement => HasRoomFor(file, otherResources, requirement.Key, requirement.Value));
+
+        bool HasRoomFor(ClusterConfiguration file, List<int> otherResources, string name, long requiredAmount)
+        {
+            if (requiredAmount <= 0) return true;
+            var usedAmount = otherResources.Sum(each => AmountOf(file.Resources[each].Utilization, name));
+            return requiredAmount + usedAmount <= AmountOf(file.Nodes[begun.Node.Index].Utilization, name);
+        }
 
         static long AmountOf(IReadOnlyList<KeyValuePair<string, int>> amounts, string name) =>
             amounts.FirstOrDefault(each => each.Key == name).Value;

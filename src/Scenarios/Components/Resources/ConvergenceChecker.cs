@@ -12,6 +12,11 @@ namespace Ocf.Scenarios;
 /// and deleted ones must have stopped. <see cref="RunnableNodes"/> decides what can run, and
 /// <see cref="RecoveryExemptions"/> what is exempt.
 /// </summary>
+/// <remarks>
+/// Each <c>Find…</c> method describes what is still wrong, or returns null. <c>GetSimulatorTruthOrSkip</c> returns null
+/// in the lab, where that part of the check is skipped. <c>CheckWithExemptions</c> runs a check on some nodes. If it
+/// fails, the nodes that the given exemptions cover are dropped, and the check is repeated on the rest.
+/// </remarks>
 internal sealed class ConvergenceChecker(ITruth truth) : IChecker
 {
     private readonly WorkingCoreFinder _core = new(truth);
@@ -28,6 +33,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     {
         if (!truth.Cluster.Properties.ShutdownLock) return null;
         var exact = truth.GetSimulatorTruthOrSkip("which nodes hold a shutdown lock");
+        // Outside the simulator, nobody knows which nodes have left cleanly, so all of them count.
         _mayHoldLock |= truth.Cluster.AllNodes.Where(node => exact?.IsLetGo(node) != false);
         return null;
     }
@@ -53,6 +59,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
             && truth.Cluster.Groups.Any(group => FindInstanceThatShouldStop(group, nodes, nodes.Lowest) is not null);
     }
 
+    /// <summary>Decides which nodes must work together, and returns the first condition that they miss.</summary>
     private string? FindUnmetCondition(IEnumerable<ResourceGroup> groups)
     {
         if (!_core.IsQuorumPossible()) return null;
@@ -60,7 +67,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         if (!core.IsEmpty && _core.TryFindDegraded(core, out var degraded))
             return FindUnmetCondition(core, degraded, groups);
 
-        // Several views could be right, so the cluster's own choice is judged.
+        // There is no clear core, so several views could be right. Judge the one that the cluster has chosen.
         var actualMembers = truth.Members();
         var missing = actualMembers.Where(truth.Quorate).IsEmpty
             ? "the nodes have not come together in one view with quorum"
@@ -68,6 +75,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         return missing is null || UnclearCoreExemption.Excuses(truth, _core) ? null : missing;
     }
 
+    /// <summary>Checks, in this order, that the core has one view, has quorum, and runs the right resources.</summary>
     private string? FindUnmetCondition(NodeSet core, NodeSet degraded, IEnumerable<ResourceGroup> groups)
     {
         var members = core - truth.RemoteNodes;
@@ -104,6 +112,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         (PlacementInfluences.GetFactors(truth.Cluster, group) & (PlacementFactors.Ticket | PlacementFactors.Attributes))
             != 0;
 
+    /// <summary>Returns whether a constraint relates the group to another, or forbids it on some node.</summary>
     private bool IsConstrained(ResourceGroup group) => RelatedGroups.Find(group, truth.Cluster).Count > 1
         || !truth.Nodes.Where(node => NodeLocationRules.Forbids(truth.Cluster, group, node)).IsEmpty;
 
@@ -124,16 +133,15 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     private string? FindInstanceThatShouldStop(ResourceGroup group, NodeSet core, RecoveryExemptions doubts)
     {
         var nodes = core - truth.InMaintenance;
-        // Demand runs a check on these nodes, and tolerates a violation that the given doubts explain.
         var outdated = doubts.CheckWithExemptions(
             nodes, doubts.ForStop(group, nodes),
             nodesToCheck => FindInstanceThatShouldStop(group, nodesToCheck, core.Lowest));
         if (outdated is not null) return outdated;
-        return truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group))
-            is { } exact
-            ? doubts.CheckWithExemptions(nodes, doubts.ForTiedStops(group, nodes), nodesToCheck =>
-                MisplacedGroupFinder.Find(exact, group, nodesToCheck))
-            : null;
+        var exact = truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group));
+        if (exact is null) return null;
+        return doubts.CheckWithExemptions(
+            nodes, doubts.ForTiedStops(group, nodes),
+            nodesToCheck => MisplacedGroupFinder.Find(exact, group, nodesToCheck));
     }
 
     /// <summary>
@@ -200,6 +208,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
             return $"{resource.Id} does not stream to {truth.Cluster.NamesOf(notStreaming)}";
         if (database.NodesInOpenProcedure is { IsEmpty: false } needed && (primary | standbys).Contains(needed))
             return $"the procedure of {resource.Id} does not end";
+
+        // In strict mode, commits wait as long as no running standby may become synchronous.
         var settings = DatabaseSettings.FromResource(resource);
         var mustWait = standbys.Where(node => !settings.IsNeverSync(truth.Cluster.NameOf(node))).IsEmpty
             && settings.Mode == ReplicationMode.Strict;
@@ -224,6 +234,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
 
     private string? FindMissingPromotion(ResourceGroup group, NodeSet nodes)
     {
+        // Each instance of a globally unique clone is a group of its own. One promoted instance of the clone is enough.
         if (group.Instance is not null)
             return group.SiblingsIn(truth.Cluster.Groups).All(each => truth.PromotedOn(each.Members[0].Index).IsEmpty)
                 ? $"no instance beside {group.Id} is promoted, although one can be"

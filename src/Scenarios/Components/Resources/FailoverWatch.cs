@@ -11,17 +11,28 @@ namespace Ocf.Scenarios;
 /// The loss of a node counts even if no resource moves: in a split brain users may see no outage, but that is not
 /// certain until the other half is off. A node that comes back before it is confirmed off, as when a link heals, causes
 /// no failover. Neither does a node that leaves cleanly.
+/// <para>
+/// A node's loss goes through three steps. Its fault is recorded in <c>_losses</c>. Once the node is missing from a
+/// quorate view and confirmed off, the record moves to <c>_recoveries</c>. Once the resources run again, the time since
+/// the fault is added to <see cref="Failovers"/>.
+/// </para>
 /// </remarks>
 public sealed class FailoverWatch(int nodes, int resources)
 {
     // By node: the members of its quorate views in this incarnation that have not been confirmed off since.
     private readonly NodeSet[] _knownMembers = new NodeSet[nodes];
 
-    // By node: its loss until it is confirmed off, and from then on until the resources run again.
+    // By node: its fault, until the node is confirmed off; null if it has none.
     private readonly Loss?[] _losses = new Loss?[nodes];
+
+    // By node: its fault, from when the node is confirmed off until the resources run again; otherwise null.
     private readonly Loss?[] _recoveries = new Loss?[nodes];
+
+    // By resource: whether it ran at the previous observation.
     private readonly bool[] _wasRunning = new bool[resources];
     private readonly List<TimeSpan> _failovers = [];
+
+    // The result of FindLost at the last observation.
     private NodeSet _lost;
 
     public IReadOnlyList<TimeSpan> Failovers => _failovers;
@@ -62,7 +73,9 @@ public sealed class FailoverWatch(int nodes, int resources)
         var lacksQuorum = facts.Nodes.Where(facts.Quorate).IsEmpty && !facts.Nodes.Where(facts.IsUp).IsEmpty;
         foreach (var node in facts.Nodes)
         {
-            var loss = _recoveries[node.Index] ?? (_lost.Contains(node) || lacksQuorum ? _losses[node.Index] : null);
+            var doesLossCount = _lost.Contains(node) || lacksQuorum;
+            var loss = _recoveries[node.Index];
+            if (loss is null && doesLossCount) loss = _losses[node.Index];
             if (loss is not null && !AreAllRunningAgain(facts, loss, _lost)) count++;
         }
 

@@ -10,8 +10,14 @@ namespace Ocf.Scenarios;
 /// cause may concern its node, the resource itself (<see cref="StopCauseTracker"/>), or another resource that affects
 /// its placement.
 /// </summary>
+/// <remarks>
+/// The most general cause is that a node has lost its quorum or storage, and must stop everything. So
+/// <see cref="Check()"/> first finds those nodes, and then looks for a cause of each stop on the other nodes. A
+/// <see cref="RecentCauseTracker"/> remembers a cause after it has ended, until the cluster has settled.
+/// </remarks>
 internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker causes)
 {
+    // By node: since when it has lacked quorum; null while it has quorum, or if it never had.
     private readonly long?[] _unquorateSince = new long?[truth.Cluster.Nodes.Count];
 
     // By node: the last of its incarnations in which it had quorum; zero if there is none.
@@ -30,7 +36,8 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
 
     private readonly RoundTripDetector _roundTrips = new(truth.Exemptions.Settling);
 
-    // How often the weighed-placement exemption has been granted.
+    // How often WeighedPlacementExemption has been granted. Check compares it before and after MayStop, to learn
+    // whether a stop needed that exemption.
     private int _weighedExemptionCount;
 
     public string? Check()
@@ -39,6 +46,8 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
             if (GetCurrentDisk(node) != _countedDisk[node.Index] && truth.Quorate(node))
                 _countedDisk[node.Index] = GetCurrentDisk(node);
         var healthy = FindHealthyNodes();
+
+        // The nodes that could not apply the newest revision of the cluster file.
         var lagging = causes.Nodes.Lagging;
         _doubts.RecordBrokenLinks(healthy);
         var mayStopAll = NodeSet.Empty;
@@ -64,9 +73,13 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     private bool HasReasonToStopAll(NodeId node, bool hasLostQuorum, NodeSet healthy, NodeSet lagging)
     {
         if (!truth.HasStorage(node)) return true;
+
+        // A loss of quorum that began legitimately stays legitimate until the node has quorum again.
         if (hasLostQuorum && _mayStopAll.Active.Contains(node)) return true;
         if (!lagging.IsEmpty && MayLoseQuorum(node, healthy - lagging)) return true;
         if (hasLostQuorum && MayLoseQuorum(node, healthy)) return true;
+
+        // A node with a watchdog stops its resources in advance, if a member's pending leave would cost it the quorum.
         return causes.Nodes.FindRemainingMembers(node) is { } staying && MayLoseQuorum(node, staying);
     }
 
@@ -100,12 +113,15 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     {
         if (causes.HasStopCause(group, node)) return true;
         var placementFactors = PlacementInfluences.GetFactors(truth.Cluster, group);
+        // With placement by load every group matters. With colocations or orders, only the related groups do.
         IReadOnlyList<ResourceGroup> influencingGroups = [];
         if (placementFactors.HasFlag(PlacementFactors.Load)) influencingGroups = truth.Cluster.Groups;
         else if (placementFactors.HasFlag(PlacementFactors.OtherResources))
             influencingGroups = RelatedGroups.Find(group, truth.Cluster);
         if (influencingGroups.Any(each => each.Index != group.Index && HadReasonToMove(each))) return true;
         if (influencingGroups.Any(IsLongStopped) && HasAnythingChanged()) return true;
+
+        // An exemption may explain a loss of quorum on this node, or on one where an influencing group has run.
         var involvedNodes = influencingGroups.Aggregate(
             NodeSet.Of(node), (all, each) => all | causes.GetGroupTracker(each).RecentLocations);
         foreach (var involvedNode in involvedNodes & _quorumLossInDoubt.Nodes)
@@ -120,9 +136,15 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     /// Returns whether the group should run but has long been stopped. After a change, a resource that it depends on
     /// may then move to a node where both can run (a-disk-moves-so-that-its-waiting-user-can-run).
     /// </summary>
-    private bool IsLongStopped(ResourceGroup group) => group.StartedMembers > 0 && truth.IsWanted(group.Index)
-        && truth.Resource(group.Members[group.StartedMembers - 1].Index) is { PresentOn.IsEmpty: true } resourceTruth
-        && !resourceTruth.Intervals.Any(each => truth.Exemptions.Settling.IsRecent(each.Until));
+    private bool IsLongStopped(ResourceGroup group)
+    {
+        if (group.StartedMembers <= 0 || !truth.IsWanted(group.Index)) return false;
+
+        // StartedMembers counts the leading members that should run. The group is complete once the last of them runs.
+        var lastMember = truth.Resource(group.Members[group.StartedMembers - 1].Index);
+        return lastMember.PresentOn.IsEmpty
+            && !lastMember.Intervals.Any(each => truth.Exemptions.Settling.IsRecent(each.Until));
+    }
 
     private bool HasAnythingChanged() => causes.MayCauseMove || truth.Exemptions.Settling.IsRecent(causes.ChangedAt);
 
@@ -145,8 +167,8 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     private ResourceGroup GetGroup(Resource resource) => truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
 
     /// <summary>
-    /// Returns whether a node that once had quorum has lost it. A node that restarts while its resources are running
-    /// must first wait a while for its first view.
+    /// Updates the node's quorum record, and returns whether it once had quorum and has lost it. A node that has
+    /// restarted has no view at first. That counts as a loss only after the grace period (<c>Timing.Patience</c>).
     /// </summary>
     private bool HasLostQuorum(NodeId node)
     {
@@ -169,14 +191,16 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     private bool MayLoseQuorum(NodeId node, NodeSet healthy)
     {
         var quorums = truth.Exemptions.Quorums;
+        // ExpectedWinners predicts quorum under zones or rules such as a witness. It is null without them.
         if (quorums.ExpectedWinners is { } winners)
         {
             var survivors = winners.Survivors.Where(each => !truth.IsLetGo(each));
             if (survivors.Contains(node) && winners.MustGetQuorum(survivors)) return IsBeingFenced(node);
         }
         var counted = healthy.Where(each => GetCurrentDisk(each) == _countedDisk[each.Index]);
-        return !healthy.Contains(node) || !VoteMajority.IsHeldBy(counted, truth.Cluster)
-            || quorums.ExpectedWinners?.MustGetQuorum(counted) == false || IsBeingFenced(node);
+        if (!healthy.Contains(node) || !VoteMajority.IsHeldBy(counted, truth.Cluster)) return true;
+        var mayLoseByRule = quorums.ExpectedWinners?.MustGetQuorum(counted) == false;
+        return mayLoseByRule || IsBeingFenced(node);
     }
 
     /// <summary>

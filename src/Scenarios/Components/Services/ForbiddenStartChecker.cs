@@ -9,6 +9,10 @@ namespace Ocf.Scenarios;
 /// Checks S15: no agent starts, promotes or receives a migrating resource in violation of a ticket, ban or disable that
 /// was committed before the action was ordered.
 /// </summary>
+/// <remarks>
+/// A <see cref="Prohibition"/> is one such committed fact: a missing ticket, a ban or a disable. An action's order is
+/// the coordinator's request for it, with the coordinator's view at that time.
+/// </remarks>
 internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
 {
     public Aspect Judges => Aspect.Resources;
@@ -22,6 +26,7 @@ internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
             var begun = truth.NewlyStartedActions[i];
             foreach (var prohibition in begun.Prohibitions)
             {
+                // The coordinator may have decided before the commit, and a slow disk may have delayed the action.
                 var wasOrderedEarlier = begun.Order.At <= prohibition.Since
                     && StaleDecisionExemption.MayPrecedeProhibition(truth, begun.Order, prohibition);
                 if (wasOrderedEarlier || IsExcused(begun.Order, prohibition)) continue;
@@ -36,6 +41,8 @@ internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
 
     private bool IsExcused(ActionRequest order, Prohibition prohibition)
     {
+        // A configured node was missing from the coordinator's view. In a pair without fencing, that node may have
+        // committed the prohibition alone.
         var lacksMember = !order.Members.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes);
         return IsExcusedByTiming(order, prohibition)
             || (lacksMember && UnfencedPairExemption.ExcusesStart(truth, truth.Cluster))

@@ -12,7 +12,7 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     /// <summary>The time allowed for a command or a report to arrive, in addition to the time for a new view.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(5);
 
-    // By resource: since when it is down, and when its agent was last faulty.
+    // By resource: since when it is down (null while it is up), and when its agent was last faulty.
     private readonly long?[] _downSince = new long?[truth.ResourceCount];
     private readonly long[] _brokenAt = new long[truth.ResourceCount];
 
@@ -44,11 +44,11 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     {
         NodeSet? nodesReportingOk = null;
         string? violation = null;
-        for (var i = 0; i < truth.Cluster.Groups.Count; i++)
-        for (var memberIndex = 0; memberIndex < truth.Cluster.Groups[i].Members.Count; memberIndex++)
+        foreach (var group in truth.Cluster.Groups)
+        for (var memberIndex = 0; memberIndex < group.Members.Count; memberIndex++)
         {
-            var group = truth.Cluster.Groups[i];
             var resource = group.Members[memberIndex];
+            // The members from the first one with the target-role Stopped on are not meant to run.
             var isDown = memberIndex < group.StartedMembers && IsDown(group, resource);
             _downSince[resource.Index] = isDown ? _downSince[resource.Index] ?? truth.Now : null;
             if (_downSince[resource.Index] is not { } downSince) continue;
@@ -67,9 +67,12 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
 
     private string? CheckReportedHealth(NodeId node, Resource resource, long downSince, long noticeCutoff)
     {
-        // A frozen node reports no status, and a node that has just resumed also needs time to notice.
+        // A frozen node reports no status, and a node that has just resumed also needs time to notice. SoundSince is
+        // null while the node has a fault, which makes the comparison false.
         var hasBeenRunningLongEnough = truth.SoundSince(node) <= noticeCutoff;
-        if (!hasBeenRunningLongEnough || truth.FileOn(node).FindResource(resource.Id) < 0) return null;
+        if (!hasBeenRunningLongEnough) return null;
+        var knowsResource = truth.FileOn(node).FindResource(resource.Id) >= 0;
+        if (!knowsResource) return null;
         if (BrokenAgentExemption.ExcusesHealth(truth, _brokenAt[resource.Index], noticeCutoff)) return null;
         if (UnnoticedDeathExemption.ExcusesHealth(truth, resource)) return null;
         return $"the health on {truth.Cluster.NameOf(node)} is OK, although {resource.Id} has "
@@ -81,11 +84,16 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
         (truth.ActiveOn(resource.Index).IsEmpty || LacksPrimary(group, resource)) && truth.IsWanted(group.Index)
         && !truth.IsEnablePending(group.Index) && !IsAtOtherSite(group);
 
+    /// <summary>
+    /// Returns whether the resource should have a primary and has none. The instances of a globally unique clone are
+    /// sibling groups, and one primary among them is enough.
+    /// </summary>
     private bool LacksPrimary(ResourceGroup group, Resource resource) =>
         group is { IsPromotable: true, StaysUnpromoted: false } && resource.MaxPromoted > 0
         && truth.PromotedOn(resource.Index).IsEmpty
         && group.SiblingsIn(truth.Cluster.Groups).All(each => truth.PromotedOn(each.Members[0].Index).IsEmpty);
 
+    /// <summary>Returns whether another site holds a ticket that the group may need.</summary>
     private bool IsAtOtherSite(ResourceGroup group) =>
         truth.Tickets?.OtherSites.Any(site => site.IsActive && GetTickets(group).Contains(site.Ticket)) == true;
 
@@ -105,12 +113,13 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
 
     /// <summary>
     /// Returns how long the cluster may take to notice an outage. It includes the time for a monitor to detect a dead
-    /// resource, and for the ticket reservation of a lost site to expire.
+    /// resource, and the time for which the arbiters keep a ticket reserved for a site that was lost.
     /// </summary>
     private TimeSpan GetTimeToNotice(ResourceGroup group, Resource resource)
     {
         var time = Slack + 3 * truth.Configurations.Max(each => each.Timing.Token);
         var watch = resource.Watch;
+        // Only a resource that has failed, died or migrated at some time may need a monitor to be found dead.
         if (truth.Resource(resource.Index).IsDisturbed)
             time += watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max() + watch.Jitter
                 + watch.HeartbeatTimeout + resource.MonitorTimeout;

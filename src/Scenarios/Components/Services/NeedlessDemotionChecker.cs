@@ -9,12 +9,18 @@ namespace Ocf.Scenarios;
 /// command, a preference, or a promotion ban on its node. The return of another node is not a cause, and neither is a
 /// quick restart of the daemon. Causes expire as in L2, which also checks whether a loss of quorum was necessary.
 /// </summary>
+/// <remarks>
+/// Groups are "tied" if a chain of colocations and orders joins them. A list of tied groups begins with the primary's
+/// own group. A resource is "disturbed" if it has failed, died or migrated, or its agent has misbehaved.
+/// </remarks>
 internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
 {
     private readonly bool _hasPrimaries = truth.Cluster.Groups.Any(group => group.IsPromotable);
 
-    // By node: when a restarted daemon must have quorum again, and the last incarnation that had quorum.
+    // By node: when its restarted daemon must have quorum again; null while the daemon is down or has quorum.
     private readonly long?[] _rejoinDeadline = new long?[truth.Cluster.Nodes.Count];
+
+    // By node: its last incarnation that had quorum.
     private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
     private readonly StopCauseTracker _causes = new(truth);
 
@@ -30,25 +36,12 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     {
         _causes.Update();
         var isolated = FindIsolatedNodes();
+
+        // A node with a watchdog stops its resources in advance, if a member's pending leave would cost it the quorum.
         foreach (var node in truth.Cluster.AllNodes)
             if (_causes.Nodes.FindRemainingMembers(node) is { } staying && !MayKeepQuorum(staying, node))
                 isolated += node;
-        for (var i = 0; i < _hadCause.Length; i++)
-        {
-            var promotion = truth.Promotion(i);
-            IsExercised |= !promotion.ActiveOn.IsEmpty;
-            for (var k = 0; k < promotion.Starting.Count; k++) _hadCause[i].Forget(promotion.Starting[k].Node);
-            // If there may be more primaries than allowed, each of them has a cause to be demoted.
-            var surplusPrimaries =
-                promotion.MayRunOn.Count > truth.Cluster.Resources[i].MaxPromoted ? promotion.MayRunOn : default;
-            // A monitor shows which of two primaries promoted itself, so only that one has a cause. A probe after a
-            // restart or a refresh cannot tell them apart.
-            if (!surplusPrimaries.IsEmpty && !promotion.StartedExternallyOn.IsEmpty
-                && !promotion.FoundByProbeOn.Overlaps(promotion.StartedExternallyOn)) surplusPrimaries = default;
-            var onFullDisks = truth.FindDatabase(i)?.OnFullDisks ?? NodeSet.Empty;
-            _hadCause[i].SetActive(promotion.StartedExternallyOn | isolated | surplusPrimaries | onFullDisks
-                | truth.BannedFromPromotion(i));
-        }
+        for (var i = 0; i < _hadCause.Length; i++) UpdateCauses(i, isolated);
 
         for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
             if (truth.NewlyStartedActions[i] is { Action: AgentAction.Demote or AgentAction.Stop } begun
@@ -56,6 +49,25 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
                 return $"{truth.Cluster.NameOf(begun.Node)} demotes {truth.Cluster.Resources[begun.Resource].Id}, "
                     + "which is healthy, without a cause";
         return null;
+    }
+
+    /// <summary>Records the nodes on which the resource now has a cause to be demoted.</summary>
+    private void UpdateCauses(int resource, NodeSet isolated)
+    {
+        var promotion = truth.Promotion(resource);
+        IsExercised |= !promotion.ActiveOn.IsEmpty;
+        for (var k = 0; k < promotion.Starting.Count; k++) _hadCause[resource].Forget(promotion.Starting[k].Node);
+
+        // If there may be more primaries than allowed, each of them has a cause to be demoted. The exception is when a
+        // monitor has shown which one promoted itself, since only that one has a cause then. A probe, as after a
+        // restart or a refresh, cannot tell the primaries apart.
+        var hasTooManyPrimaries = promotion.MayRunOn.Count > truth.Cluster.Resources[resource].MaxPromoted;
+        var selfPromoted = promotion.StartedExternallyOn;
+        var isSelfPromotionIdentified = !selfPromoted.IsEmpty && !promotion.FoundByProbeOn.Overlaps(selfPromoted);
+        var surplusPrimaries = hasTooManyPrimaries && !isSelfPromotionIdentified ? promotion.MayRunOn : NodeSet.Empty;
+        var onFullDisks = truth.FindDatabase(resource)?.OnFullDisks ?? NodeSet.Empty;
+        _hadCause[resource].SetActive(
+            selfPromoted | isolated | surplusPrimaries | onFullDisks | truth.BannedFromPromotion(resource));
     }
 
     /// <summary>
@@ -81,8 +93,10 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
                 _quorateIncarnation[node.Index] = truth.LifeOf(node);
                 deadline = null;
             }
+            // The node has lost its quorum without a restart.
             else if (_quorateIncarnation[node.Index] == truth.LifeOf(node)) nodes += node;
-            else deadline = truth.IsUp(node) ? deadline ?? truth.Now + truth.GetTiming(node).Patience.Ticks : null;
+            else if (truth.IsUp(node)) deadline ??= truth.Now + truth.GetTiming(node).Patience.Ticks;
+            else deadline = null;
         }
 
         return nodes;
@@ -102,9 +116,11 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
             truth.Resource(each.Index) is { IsDisturbed: true } member && !member.ActiveOn.Contains(node));
         if (hasDeadMember) return false;
         var tiedGroups = RelatedGroups.Find(group, cluster);
-        return !_causes.Nodes.StorageUnverified.Contains(node) && !_causes.MayBeEvacuated(node)
-            && !HasStuckFollower(tiedGroups, node)
-            && !tiedGroups.Exists(each => HasCauseToLeave(each, node)) && !IsExcused(tiedGroups, node);
+        var hasCause = _causes.Nodes.StorageUnverified.Contains(node)
+            || _causes.MayBeEvacuated(node)
+            || HasStuckFollower(tiedGroups, node)
+            || tiedGroups.Exists(each => HasCauseToLeave(each, node));
+        return !hasCause && !IsExcused(tiedGroups, node);
     }
 
     private bool IsExcused(List<ResourceGroup> tiedGroups, NodeId node) =>
@@ -129,6 +145,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         bool IsKeptOffNode(ResourceGroup follower, Resource member)
         {
             if (truth.ActiveOn(member.Index).Contains(node)) return false;
+            // "Barred" means that its failures keep it from this node.
             if (truth.IsBarred(member.Index, node)) return true;
             return truth.MayBeUnmanagedOn(follower.Index, node) && !truth.ActiveOn(member.Index).IsEmpty;
         }
@@ -138,15 +155,22 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     /// Returns whether the group has a cause to leave the node. A group that is tied to a primary takes the primary
     /// with it.
     /// </summary>
-    private bool HasCauseToLeave(ResourceGroup group, NodeId node) =>
-        (truth.OrderedOff(group.Index) | _causes.GetGroupTracker(group).FailedOn | _causes.GetGroupTracker(
-            group).OutOfScope).Contains(node)
-        || (PrefersOtherNode(group, node) && _causes.MayCauseMove)
-        || (_causes.GetGroupTracker(group).IsDisturbed && group.Members.Any(MustBeStopped));
+    private bool HasCauseToLeave(ResourceGroup group, NodeId node)
+    {
+        var excludedByCommand = truth.OrderedOff(group.Index);
+        var changes = _causes.GetGroupTracker(group);
+        if ((excludedByCommand | changes.FailedOn | changes.OutOfScope).Contains(node)) return true;
+        if (PrefersOtherNode(group, node) && _causes.MayCauseMove) return true;
+        return changes.IsDisturbed && group.Members.Any(MustBeStopped);
+    }
 
     private bool PrefersOtherNode(ResourceGroup group, NodeId node) =>
         !_causes.Nodes.Present.Where(other => group.Scores[other.Index] > group.Scores[node.Index]).IsEmpty;
 
+    /// <summary>
+    /// Returns whether the resource must stop everywhere: its agent says that it can run nowhere, it has run on too
+    /// many nodes at once, or it has failed with <c>on-fail: stop</c>.
+    /// </summary>
     private bool MustBeStopped(Resource resource)
     {
         var state = truth.Resource(resource.Index);

@@ -10,13 +10,20 @@ namespace Ocf.Scenarios;
 /// in whatever state they are then. Here, a node that the cluster itself has fenced or excluded still counts as a
 /// survivor.
 /// </summary>
+/// <remarks>
+/// The bound counts from the latest of four times: the start of the outage, the last fault, the last poll at which the
+/// constraints kept the service from the survivors, and the last poll at which an exemption excused the outage.
+/// </remarks>
 internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodicChecker
 {
     private readonly SurvivableFaultTracker _faults = new(truth);
     private bool _hasReportedViolation;
     private bool _hasSeenSurvivableFault;
+
     // Whether the last poll found an outage during a fault that the architecture claims to survive.
     private bool _wasDown;
+
+    // Whether the simulated operator has intervened during such an outage.
     private bool _hasNeededOperator;
 
     // By service: when its constraints last kept it from the survivors during an outage.
@@ -27,7 +34,10 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
 
     public Aspect Judges => Aspect.None;
 
-    /// <summary>The invariant has not been shown if an outage was excused, or an operator has ended one.</summary>
+    /// <summary>
+    /// Whether the run has shown the invariant. It has not if an outage is still open, if constraints have kept a
+    /// service from the survivors, or if an operator has intervened during an outage.
+    /// </summary>
     public bool IsExercised => _hasSeenSurvivableFault && !_wasDown && _confinedAt.Count == 0 && !_hasNeededOperator;
 
     public string? Look() => null;
@@ -38,7 +48,8 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         var partitions = _faults.FindSurvivors();
         // The simulated operator may intervene before the bound, and end an outage that the cluster would not have
         // ended.
-        _hasNeededOperator |= _wasDown && truth.Exemptions.InvariantServedByOperator is not null;
+        var hasOperatorIntervened = truth.Exemptions.InvariantServedByOperator is not null;
+        _hasNeededOperator |= _wasDown && hasOperatorIntervened;
         _wasDown = partitions.Count > 0 && FindOutages().Any();
         if (_hasReportedViolation || partitions.Count == 0) return null;
         _hasSeenSurvivableFault = true;
@@ -50,9 +61,12 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
             var waited = new TimeSpan(truth.Now - dueSince);
             var bound = RecoveryBound.ForService(service, truth, _faults.LongestSyncTime);
             if (waited <= bound) continue;
-            // The bound restarts once the cluster can act (a-dead-board-delays-recovery-until-the-power-returns).
+
+            // Exemptions are consulted only now, because granting one is counted. Once the exemption ends, the cluster
+            // gets the whole bound again (scenario a-dead-board-delays-recovery-until-the-power-returns).
             if (!IsRecoveryRequired(service, Union(partitions))) _excusedAt[service.Id] = truth.Now;
-            if (truth.Now - _excusedAt.GetValueOrDefault(service.Id) <= bound.Ticks) continue;
+            var wasExcusedRecently = truth.Now - _excusedAt.GetValueOrDefault(service.Id) <= bound.Ticks;
+            if (wasExcusedRecently) continue;
             _hasReportedViolation = true;
             return $"{service.Id} has served no client for {(truth.Now - downSince) / TimeSpan.TicksPerSecond} s, "
                 + $"although {truth.Cluster.NamesOf(Union(partitions))} could run it "
@@ -106,12 +120,17 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         var rules = CreateAttributeRules(survivors);
         var runnable = new RunnableNodes(truth, survivors, rules);
         var doubts = new RecoveryExemptions(new RecoveryContext(truth, survivors, rules, runnable, NodeSet.Empty));
+
+        // A part is the leading members of a group, which the service needs on one node in some role.
         var missingParts =
             service.Parts.Where(part => !truth.Availability.GetServingNodes(part).Overlaps(survivors)).ToList();
-        return missingParts.Count == 0
-            ? !doubts.ExcusesOutage(service.Parts[0].Group, survivors, service.Parts[0].Role)
-            : missingParts.Exists(
-                part => !doubts.ExcusesOutage(part.Group, GetEligibleNodes(part, runnable), part.Role));
+
+        // The service is down although each part runs on some survivor. No part is to blame, so the first one stands
+        // for the service, and an exemption must cover all survivors.
+        if (missingParts.Count == 0)
+            return !doubts.ExcusesOutage(service.Parts[0].Group, survivors, service.Parts[0].Role);
+        return missingParts.Exists(
+            part => !doubts.ExcusesOutage(part.Group, GetEligibleNodes(part, runnable), part.Role));
     }
 
     /// <summary>
@@ -124,6 +143,8 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         var running = nodes & truth.ActiveOn(last.Index);
         if (part.Role == Role.Started || running.IsEmpty) return nodes;
         if (part.Role == Role.Unpromoted) return nodes - truth.PromotedOn(last.Index);
+
+        // The part needs a primary. In strict mode, a database serves only with a standby beside its primary.
         var needsStandby = last.IsDatabase && DatabaseSettings.FromResource(last).Mode == ReplicationMode.Strict;
         return needsStandby && running.Count < 2 ? NodeSet.Empty : runnable.FindForPromotion(part.Group, nodes);
     }

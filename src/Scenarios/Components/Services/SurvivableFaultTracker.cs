@@ -15,8 +15,11 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
     /// </summary>
     private const int RequiredHealthyTokens = 3;
 
-    // The faults with a failure domain that were injected since the cluster was last ready for a fault.
+    // The faults that were injected since the cluster was last ready for a fault. Those without a failure domain (the
+    // part of the system that a fault takes out: some nodes, the network and so on) are left out.
     private readonly List<InjectedFault> _currentFaults = [];
+
+    // Since when the cluster has been fully healthy; null while it is not.
     private long? _healthySince;
 
     // When the cluster was last ready for a fault; negative if it never was.
@@ -61,9 +64,10 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
         var hasCommandSinceReady = truth.Exemptions.Commands.ChangedAt > _lastReadyAt;
         if (hasCommandSinceReady || !truth.Cluster.Properties.FencingEnabled || truth.IsClusterInMaintenance) return [];
         var nodes = truth.Nodes - truth.RemovedNodes;
-        if (_currentFaults is [{ Domain.Kind: FailureDomainKind.Network }])
-            return [.. FindPartitions(nodes - truth.RemoteNodes).Where(HaveQuorum)];
-        if (_currentFaults.Exists(each => each.Domain.Kind != FailureDomainKind.Nodes)) return [];
+        var isSingleNetworkFault = _currentFaults is [{ Domain.Kind: FailureDomainKind.Network }];
+        if (isSingleNetworkFault) return [.. FindPartitions(nodes - truth.RemoteNodes).Where(HaveQuorum)];
+        var hasOnlyNodeFaults = _currentFaults.TrueForAll(each => each.Domain.Kind == FailureDomainKind.Nodes);
+        if (!hasOnlyNodeFaults) return [];
         var survivors = _currentFaults.Aggregate(nodes, (remaining, each) => remaining - each.Domain.Nodes);
         return HaveQuorum(survivors) ? [survivors] : [];
     }
@@ -78,6 +82,7 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
         return partition;
     }).Distinct();
 
+    /// <summary>Returns whether these nodes, without the remote ones, would have quorum on their own.</summary>
     private bool HaveQuorum(NodeSet nodes) => nodes - truth.RemoteNodes is { IsEmpty: false } members
         && default(QuorumForecast).WouldHaveQuorum(truth.Cluster, members);
 
@@ -111,8 +116,10 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
     private bool IsRedundant(ClientService service)
     {
         if (truth.Availability.GetHistory(service.Id).DownSince is not null) return false;
+        // A database is the first resource of the group that makes up the service's first replica.
         var resource = service.Replicas[0].OwnMembers.Group.Members[0].Index;
-        return truth.FindDatabase(resource) is not { } database
-            || database.Streaming.Contains(truth.ActiveOn(resource) - truth.PromotedOn(resource));
+        if (truth.FindDatabase(resource) is not { } database) return true;
+        var standbys = truth.ActiveOn(resource) - truth.PromotedOn(resource);
+        return database.Streaming.Contains(standbys);
     }
 }

@@ -3,10 +3,14 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The swarm features in which a node is unreachable for a long time, while something changes that a proof about the
-/// node relies on: a fence device, a command, or what its peers remember. These steps run after the swarm's faults,
-/// which would otherwise end the absence early.
+/// The swarm features in which a node is unreachable for a long time. Meanwhile something changes on which the others
+/// rely to conclude that the node is harmless: a fence device, a command, or what its peers remember. These steps run
+/// after the swarm's faults, which would otherwise end the absence early.
 /// </summary>
+/// <remarks>
+/// <c>g1</c> is a resource group of the generated cluster, <c>db</c> a replicated database, and <c>sited</c> a resource
+/// that needs the ticket <c>site</c>. <c>OneOf</c> draws at random, so an item listed twice is twice as likely.
+/// </remarks>
 internal static class AbsenceFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
@@ -15,13 +19,15 @@ internal static class AbsenceFeatures
             "a missed change of a watchdog", oneIn: 6, draft => FindWatchdogId(draft) != "", AddMissedWatchdogChange),
         CreateAbsenceFeature("a crash loop", oneIn: 8, draft => FindWatchdogId(draft) != "", AddCrashLoop),
         CreateAbsenceFeature(
-            "a return with an old file", 5, draft => FindWatchdogId(draft) != "" && !draft.IsPair, AddReturnWithOldFile,
-            "a pair"),
-        CreateAbsenceFeature("a hang that cannot be fenced", 8, draft => draft.Members.Length > 2, AddHang, "a pair"),
+            "a return with an old file", oneIn: 5, draft => FindWatchdogId(draft) != "" && !draft.IsPair,
+            AddReturnWithOldFile, excludes: "a pair"),
+        CreateAbsenceFeature(
+            "a hang that cannot be fenced", oneIn: 8, draft => draft.Members.Length > 2, AddHang, excludes: "a pair"),
         CreateAbsenceFeature("a missed command", oneIn: 12, _ => true, AddMissedCommand),
         CreateAbsenceFeature("work on the network", oneIn: 10, _ => true, AddNetworkMaintenance),
         CreateAbsenceFeature(
-            "an outdated coordinator", 4, CanHaveOutdatedCoordinator, AddOutdatedCoordinator, "a pair"),
+            "an outdated coordinator", oneIn: 4, CanHaveOutdatedCoordinator, AddOutdatedCoordinator,
+            excludes: "a pair"),
         CreateAbsenceFeature(
             "a missed attribute", oneIn: 16, draft => draft.IsPair && FindWatchdogId(draft) == "", AddMissedAttribute),
     ];
@@ -75,6 +81,7 @@ internal static class AbsenceFeatures
         draft.AddStep("at: 210s, power-on: all");
     }
 
+    /// <summary>Freezes the node that runs <c>g1</c>, and restarts the others while they wait to fence it.</summary>
     private static void AddHang(ScenarioDraft draft)
     {
         var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
@@ -86,8 +93,8 @@ internal static class AbsenceFeatures
     }
 
     /// <summary>
-    /// Freezes a node that has armed its watchdog with a longer timeout, or not at all, so that it misses the return to
-    /// the usual settings.
+    /// Temporarily gives the watchdog a longer timeout, or no targets. Freezes the node that runs <c>g1</c> before that
+    /// change is undone, so that its watchdog keeps the temporary settings while the others have the original ones.
     /// </summary>
     private static void AddMissedWatchdogChange(ScenarioDraft draft)
     {
@@ -161,8 +168,8 @@ internal static class AbsenceFeatures
         && !GetFenceDevices(draft).Any(IsWatchdog) && (draft.HasResource("sited") || HasFrozenDatabase(draft));
 
     /// <summary>
-    /// The first member cannot be fenced, and misses a revocation or the writes of a database. The others restart as it
-    /// returns, so it coordinates them before its copy of the state is current.
+    /// Cuts off the first member while it cannot be fenced, so that it misses the revocation of a ticket or the writes
+    /// of a database. The others restart as it returns, so it coordinates them before its copy of the state is current.
     /// </summary>
     private static void AddOutdatedCoordinator(ScenarioDraft draft)
     {
@@ -197,6 +204,8 @@ internal static class AbsenceFeatures
         string[] nodes = [first, .. draft.Members.Except([first])];
         var absent = nodes[..Math.Max(1, (nodes.Length - 1) / 2)];
         var holders = nodes[absent.Length..];
+
+        // The holders are powered off as soon as this node has quorum.
         var awaitedNode = first;
         draft.AddStep($"at: 150s, power-off: {DisasterFeatures.FormatList(absent)}");
         draft.AddStep("at: 165s, config: {disable: g1}");

@@ -9,6 +9,9 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Decides whether a site can run the resources of a ticket, by what L1 would demand of the site if it held the ticket.
 /// </summary>
+/// <remarks>
+/// A site is a cluster of its own. The ticket's groups are the resource groups that a constraint ties to the ticket.
+/// </remarks>
 internal sealed class SiteCapability
 {
     private readonly IServiceTruth _site;
@@ -22,6 +25,7 @@ internal sealed class SiteCapability
         var cluster = site.Cluster;
         _site = site;
         _quorateNodes = site.Nodes.Where(site.Quorate);
+        // The node whose attributes and clock are used to evaluate the rules.
         var member = HasQuorum ? (_quorateNodes & cluster.MemberNodes).Lowest : cluster.MemberNodes.Lowest;
         // Evaluate the site's rules as if the ticket were granted to it.
         var granted = new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted);
@@ -37,12 +41,16 @@ internal sealed class SiteCapability
         _doubts = new RecoveryExemptions(new RecoveryContext(site, _quorateNodes, rules, _runnable, NodeSet.Empty));
     }
 
+    /// <summary>
+    /// Whether the site has quorum, is not in maintenance, and has a node for at least one of the ticket's groups, if
+    /// the ticket has any.
+    /// </summary>
     public bool CanStart => HasQuorum && !_site.Cluster.Properties.MaintenanceMode
         && (_ticketGroups.Count == 0 || _ticketGroups.Exists(each => !_runnable.FindForGroup(each).IsEmpty));
 
     /// <summary>
-    /// Whether an operator has put the site or one of its quorate nodes into maintenance, in which case it keeps the
-    /// ticket too.
+    /// Whether an operator has put the site or one of its quorate nodes into maintenance. The site may then keep the
+    /// ticket even if it cannot run the resources.
     /// </summary>
     public bool IsUnderMaintenance =>
         _site.Cluster.Properties.MaintenanceMode || !_quorateNodes.Where(_site.IsInMaintenance).IsEmpty;
@@ -55,12 +63,17 @@ internal sealed class SiteCapability
         from owner in _ticketGroups
         from member in owner.Members.Take(owner.StartedMembers)
         where _site.IsWanted(owner.Index) && _site.ActiveOn(member.Index).IsEmpty
-        where _quorateNodes == _quorateNodes.Where(node =>
-            _site.IsBarred(member.Index, node) || _site.IsBanned(member.Index, node) || _site.IsStandby(node))
+        where _quorateNodes.Where(node => !IsExcluded(member.Index, node)).IsEmpty
         select member.Id).FirstOrDefault();
 
     /// <inheritdoc cref="RecoveryExemptions.ExcusesSite"/>
     public bool IsExcused(ITruth home) => HasQuorum && _doubts.ExcusesSite(home, _ticketGroups);
 
     private bool HasQuorum => _quorateNodes.Overlaps(_site.Cluster.MemberNodes);
+
+    /// <summary>
+    /// Returns whether the resource is kept from the node by its failures ("barred"), an operator's ban, or standby.
+    /// </summary>
+    private bool IsExcluded(int resource, NodeId node) =>
+        _site.IsBarred(resource, node) || _site.IsBanned(resource, node) || _site.IsStandby(node);
 }

@@ -8,6 +8,11 @@ namespace Ocf.Scenarios;
 /// and a site must not keep a ticket if none of its nodes may run one of the ticket's resources. L1 checks whether the
 /// holder runs what it can.
 /// </summary>
+/// <remarks>
+/// The home site is the scenario's own cluster, and the rivals are the other sites that compete for a ticket. An
+/// <see cref="IServiceTruth"/> is the true state of one site's cluster. A rival may be only a simplified model, and
+/// then has none. A candidate is a site that could acquire the ticket now.
+/// </remarks>
 internal sealed class VacantTicketChecker(ITruth truth) : IChecker
 {
     public Aspect Judges => Aspect.None;
@@ -19,14 +24,17 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
     public string? Missing() => Overdue(TimeSpan.MaxValue);
 
     /// <summary>
-    /// Checks each ticket once four reservation periods have passed, which allows for a quarantine, the chosen site's
-    /// turn and a reservation in sequence.
+    /// Checks each ticket once four reservation periods have passed. A reservation period is how long an arbiter
+    /// refuses the other sites after a renewal. Three waits of about that length may follow each other: an arbiter that
+    /// may have lost its reservations only renews leases at first, the sites then ask in turn, and an earlier
+    /// reservation must expire.
     /// </summary>
     public string? Overdue(TimeSpan waited)
     {
         var hasTickets = truth.Cluster.ArbitratedTickets.Count > 0;
-        if (truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets) is not { Tickets: { } sites } home)
-            return null;
+        var home = truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets);
+        if (home is null) return null;
+        if (home.Tickets is not { } sites) return null;
         return truth.Cluster.ArbitratedTickets.Where(each => waited > 4 * each.ReservationTime)
             .Select(each => CheckTicket(each, sites, home)).FirstOrDefault(missing => missing is not null);
     }
@@ -45,12 +53,14 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
         if (site.ViewOf(node) is not { } view || !site.HaveOneView(view.Nodes)) return false;
         var mayAskArbiters = view.Level >= FeatureLevel.TicketRelays || node == view.Coordinator;
         if (!mayAskArbiters || site.Tickets?.CanAcquire(ticket, node) != true) return false;
+
+        // A healthy node has quorum, has no fault that would excuse it from answering clients, and is not leaving.
         var healthy = view.Nodes.Where(each => site.Quorate(each) && site.OwesAnswers(each) && !site.IsLetGo(each));
         return healthy == view.Nodes;
     }
 
     /// <summary>
-    /// Checks one ticket. The home site is the scenario's own cluster, and the rivals are the other sites.
+    /// Checks one ticket, provided that some site is a candidate. If no rival is one, that site is the home site.
     /// </summary>
     private string? CheckTicket(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth home)
     {
@@ -69,9 +79,12 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
         if (!sites.GetHolders(ticket.Id).IsEmpty)
             return candidate is null ? null : CheckHolder(ticket, home, candidate.Name, candidate.Cluster);
 
-        // The ticket is vacant, but a site may have an excuse for keeping its revoked lease.
-        var mayHoldRevoked = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home)
-            .Where(site => candidate is null || candidate.AwaitedSite == site.Cluster.Name);
+        // The ticket is vacant. A site that cannot stop the resources of a revoked lease may be excused for blocking
+        // it. A rival candidate knows from the arbiters which site it waits for. For the home site, that is unknown,
+        // so every site is considered.
+        var simulatedSites = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home);
+        var mayHoldRevoked =
+            simulatedSites.Where(site => candidate is null || candidate.AwaitedSite == site.Cluster.Name);
         var isRevokedLeaseExcused = mayHoldRevoked.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
             || FencingUnavailableExemption.ExcusesRevokedLease(truth, site));
         if (isRevokedLeaseExcused || IsSiteExcused(ticket, candidate is null ? home : candidate.Cluster)) return null;

@@ -9,6 +9,12 @@ namespace Ocf.Scenarios;
 /// follows from the votes cast. A group with the majority quorum rule approves nothing without a majority. In a group
 /// with admission, a client becomes a voter only by a vote, or if it is the only one.
 /// </summary>
+/// <remarks>
+/// A client joins, and receives the voters (<c>VotersTold</c>). In each phase of a proposal it is asked to vote
+/// (<c>VoteAsked</c>), votes (<c>CastVote</c>), and receives a confirmation (<c>VoteTaken</c>). If the votes add up to
+/// "continue", another phase follows. Otherwise all clients receive the result (<c>VoteDecided</c>). A <c>VoteTaken</c>
+/// is just a proposal number and a phase, so the checker also uses it to identify a phase.
+/// </remarks>
 internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<VoteAgreementChecker.Member>(truth)
 {
     private readonly IProgramTruth _truth = truth;
@@ -16,7 +22,11 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     // Each result as the first client received it, with the number of the result before it. The key includes the group,
     // because the loss of a node can start admissions with the same number in several groups.
     private readonly Dictionary<(string Group, ulong Number), (VoteDecided Result, ulong Before)> _results = [];
+
+    // The request of each phase, as the first client received it.
     private readonly Dictionary<(string Group, ulong Number, int Phase), VoteAsked> _phases = [];
+
+    // Every vote that a client has sent, whether or not it was counted.
     private readonly HashSet<(ulong Voter, ulong Number, int Phase, Vote Vote)> _castVotes = [];
 
     protected override Member? CreateClientState(Message firstMessage) =>
@@ -76,7 +86,9 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         client.Voters = [.. response.Voters.Select(voter => voter.Id)];
         var unadmittedVoter =
             client.Voters.Except(previousVoters).FirstOrDefault(voter => voter != client.AdmittedVoter);
-        return unadmittedVoter == 0 || (previousVoters.Length == 0 && client.Voters.Length == 1)
+        // Zero means that there is no such voter. The first voter of an empty group needs no admission.
+        var isFirstVoter = previousVoters.Length == 0 && client.Voters.Length == 1;
+        return unadmittedVoter == 0 || isFirstVoter
             ? null
             : $"is told of voter {unadmittedVoter}, which the group has not admitted";
     }
@@ -85,7 +97,9 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     private string? Judge(Member client, VoteAsked request)
     {
         var (number, phase, proposal, votes, _) = request;
-        if (client.OpenProposal != (phase == 1 ? 0 : number))
+        // The first phase may begin only while no proposal is open. A later phase must belong to the open one.
+        var expectedOpenProposal = phase == 1 ? 0 : number;
+        if (client.OpenProposal != expectedOpenProposal)
             return $"is asked about {number} during proposal {client.OpenProposal}";
         client.OpenProposal = number;
         if (!MatchesFirstSeen(_phases, (client.Group, number, phase), request))
@@ -110,13 +124,18 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         client.State = state;
         client.OpenProposal = 0;
         client.AdmittedVoter = isApproved ? proposal.Admit : 0;
+
+        // A proposal without a time limit is approved at once, so there are no votes to check.
         if (proposal.Limit is null) return null;
+
+        // The majority rule does not apply to the admission of a voter. Without that rule, quorum is never lacking.
         var needsMajority = client.NeedsMajority && proposal.Admit == 0;
         var isQuorumWrong = needsMajority ? !IsQuorumCorrect(votes, !lacksQuorum) : lacksQuorum;
         if (isQuorumWrong || (lacksQuorum && isApproved))
             return $"is told a result of proposal {number} against the quorum rule of its group";
         var reported = isApproved ? Vote.Approve : Vote.Reject;
-        // Without quorum the result need not follow from the tally, so only the single votes are checked.
+        // Without quorum the result need not follow from the tally. Passing the tally itself as the outcome leaves only
+        // the single votes to be checked.
         var outcome = lacksQuorum ? TallyVotes(proposal, votes) : reported;
         return Judge(client, new VoteTaken(number, phase), proposal, votes, outcome);
     }
@@ -143,7 +162,9 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
             var isRight = isCast
                 ? _castVotes.Contains((voter.Id, phase.Number, phase.Phase, vote))
                 : vote == (proposal.ApprovesByDefault ? Vote.Approve : Vote.Reject);
-            if (!isRight || (voter.Id == client.Id && isCast != (client.AcceptedVote == phase)))
+            // The client's own vote must be counted as cast exactly if the group has confirmed it in this phase.
+            var isOwnVoteMiscounted = voter.Id == client.Id && isCast != (client.AcceptedVote == phase);
+            if (!isRight || isOwnVoteMiscounted)
                 return $"is told a vote of voter {voter.Id} on proposal {phase.Number} that this voter has not given";
         }
 
@@ -152,6 +173,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
             : $"is told '{outcome}' against the votes on {phase.Number}";
     }
 
+    /// <summary>What the checker knows about one client of a voting group.</summary>
     internal sealed class Member(JoinVoting join)
     {
         /// <summary>The client's voter id; zero until its join is answered.</summary>
@@ -174,8 +196,10 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         /// <summary>The proposal that the client has been asked to vote on since that result; zero for none.</summary>
         public ulong OpenProposal { get; set; }
 
+        /// <summary>The group's state value, which an approved proposal may replace.</summary>
         public string State { get; set; } = "";
 
+        /// <summary>The proposal and phase of the client's last confirmed vote; null before the first.</summary>
         public VoteTaken? AcceptedVote { get; set; }
     }
 }
