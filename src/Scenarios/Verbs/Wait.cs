@@ -46,6 +46,7 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
 
     internal override void Run(StepExecution run, Action onDone)
     {
+        // A wait has no random choices to resolve. The call only reports the step to the host of the run.
         run.Resolve(this);
         var stage = run.Stage;
         var attempt = 0;
@@ -64,8 +65,10 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
 
         bool IsConditionTrue() => Until.Holds(stage.Facts, run.LoopNode);
 
-        // An attempt begins when the condition becomes true, and succeeds if it stays true for the time 'For'. If the
-        // condition turns false earlier, incrementing the attempt number invalidates the timer of that attempt.
+        // An attempt begins when the condition becomes true, and succeeds if it stays true for the time 'For'. Each
+        // attempt starts a timer, and a watch for the condition turning false. If the watch fires first, it increments
+        // the attempt number, so that the timer does nothing, and begins to wait again. RunWhen cannot be cancelled, so
+        // its conditions also become true once the wait has finished, and its callbacks then return at once.
         void AwaitCondition() => stage.RunWhen(() => isFinished || IsConditionTrue(), () =>
         {
             if (isFinished) return;
@@ -93,6 +96,7 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
             reading.Values, wait.Require("until"), "'until'", reading.Context.Names, reading.InRolling);
         var holdTime = reading.Values.Time(wait.Get("for"), "'for'", TimeSpan.Zero, zeroAllowed: true);
         var withinNode = wait.Get("within");
+        // TimeText.Max is only a placeholder for a missing 'within', which becomes null below.
         var within = reading.Values.Time(withinNode, "'within'", TimeText.Max);
         wait.Finish();
         return until is null ? null : new Wait(until, holdTime, withinNode is null ? null : within);

@@ -31,9 +31,11 @@ internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbe
         var id = ReadId(reader.Require("id"));
         var kindNode = reader.Require("kind");
         var kind = WorkloadKind.KvRegister;
+        // These three kinds are known by name but not supported, and get an error that says so.
         if (!context.Values.RejectUnsupported(kindNode, "a workload", "cpg-messages", "http", "agent-ops"))
             kind = context.Values.Word(
                 kindNode, "'kind' of a workload", kind, [.. testbed.Workloads.Select(each => (each.Name, each))]);
+        // The clients of a kind with a command only send that command, so they have neither keys nor a timeout.
         var hasKeys = kind.Command is null;
         var via = kind.UsesResource ? ReadTargetResources(reader.Require("via")) : ("", []);
         var clients = context.Values.Number(reader.Get("clients"), "'clients'", otherwise: 4, least: 1, MaxClients);
@@ -65,6 +67,10 @@ internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbe
         return id.Value;
     }
 
+    /// <summary>
+    /// Reads <c>via</c>, the resource or group that the clients use. Returns its id and the indexes of its resources,
+    /// of which there are none after an error.
+    /// </summary>
     private (string Id, int[] Resources) ReadTargetResources(YamlNode? node)
     {
         if (context.Values.Scalar(node, "'via'") is not { } via) return ("", []);
@@ -97,8 +103,9 @@ internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbe
             && int.TryParse(parts[0], NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             && count is > 0 and <= MaxRate)
         {
-            var unit = parts[1] == "s" ? TimeSpan.TicksPerSecond : TimeSpan.TicksPerMinute;
-            return ExponentialWithMean(new TimeSpan(unit * clients / count));
+            // All clients together send 'count' requests per unit, so each of them sends one per clients / count units.
+            var ticksPerUnit = parts[1] == "s" ? TimeSpan.TicksPerSecond : TimeSpan.TicksPerMinute;
+            return ExponentialWithMean(new TimeSpan(ticksPerUnit * clients / count));
         }
 
         context.ReportError(

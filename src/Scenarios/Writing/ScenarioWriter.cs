@@ -18,6 +18,7 @@ public static class ScenarioWriter
             + YamlWriter.Write(WithoutSweepClaims(file).Put("seeds", MappingBuilder.Word($"{seed}")));
     }
 
+    /// <summary>Builds the YAML tree of a scenario's file. A key whose value is null is left out.</summary>
     internal static YamlMapping BuildTree(Scenario scenario)
     {
         var builder = new MappingBuilder()
@@ -32,6 +33,7 @@ public static class ScenarioWriter
             .Add("limit", TimeText.Write(scenario.Limit))
             .AddUnless(scenario.Outcome == Outcome.Pass, "outcome", scenario.Outcome.ToString().ToLowerInvariant())
             .AddUnlessEmpty("protocol-levels", levels)
+            // A scenario that generates its cluster from the seed has the rules for that instead of a fixed cluster.
             .Add("cluster", scenario.Drawn?.Write()
                 ?? new ClusterWriter(scenario.Cluster, scenario.Name, scenario.Devices, scenario.Clocks).Write())
             .Add("other-cluster", scenario.OtherCluster is { } other
@@ -46,7 +48,8 @@ public static class ScenarioWriter
     }
 
     /// <summary>
-    /// Removes the <c>sometimes</c> claims. They apply to all seeds together, so a single seed need not satisfy them.
+    /// Removes the <c>sometimes</c> claims, by setting their key to an empty value. They apply to all seeds of a sweep
+    /// together, so a single seed need not satisfy them.
     /// </summary>
     private static YamlMapping WithoutSweepClaims(YamlMapping file) => file.Put("expect", "sometimes", "");
 

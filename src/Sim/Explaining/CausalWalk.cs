@@ -12,8 +12,14 @@ namespace Ocf.Sim;
 /// from a peer?) and a node's beliefs when it acted (the decision to start a resource depends on which nodes count as
 /// off).
 /// </summary>
+/// <remarks>
+/// A clue is one line of the explanation, with a weight that says how important it is. Events are identified by their
+/// number in the run, counted from 1. An event consists of steps, each of which is one component handling one input. A
+/// key event is an entry of the run's timeline, such as a new view or a power cut.
+/// </remarks>
 internal sealed class CausalWalk(RecordedRun run)
 {
+    /// <summary>A timer is worth a clue only if it ran for at least this long.</summary>
     private static readonly TimeSpan LongWait = TimeSpan.FromMilliseconds(500);
 
     private readonly Queue<long> _eventsToExplain = new();
@@ -44,6 +50,7 @@ internal sealed class CausalWalk(RecordedRun run)
         foreach (var node in run.Scenario.Cluster.AllNodes)
         {
             if (run.FindLastKeyEvent(eventNumber, keyEvent => keyEvent.Node == node) is not { } last) continue;
+            // A node's last progress ranks just below the message that keeps repeating.
             _clues.Add(Clue.FromKeyEvent(last, ClueWeights.Stuck - 1));
             latest = Math.Max(latest, last.Number);
         }
@@ -54,16 +61,25 @@ internal sealed class CausalWalk(RecordedRun run)
         Walk();
     }
 
+    /// <summary>
+    /// Follows the chain of causes back from each queued event, until it reaches a root cause or an event that was
+    /// already visited. Collecting the clues of an event may queue further events.
+    /// </summary>
     private void Walk()
     {
         while (_eventsToExplain.TryDequeue(out var start))
         {
+            // The event visited just before, which the current one caused. At the start of a chain it has no content.
             var effect = default(RecordedEvent);
             foreach (var recorded in run.Recording.CausesOf(start))
             {
                 if (!_visited.Add(recorded.Number)) break;
-                var stopsHere = !IsRoutineHeartbeat(recorded, effect) && CollectClues(recorded);
-                if (stopsHere) break;
+                if (!IsRoutineHeartbeat(recorded, effect))
+                {
+                    var isSilenceTimer = CollectClues(recorded);
+                    if (isSilenceTimer) break;
+                }
+
                 // An action of the scenario is a root cause, whatever it waited for.
                 if (_scenarioActionEvents.Contains(recorded.Number)) break;
                 effect = recorded;
@@ -111,6 +127,10 @@ internal sealed class CausalWalk(RecordedRun run)
         return isSilence;
     }
 
+    /// <summary>
+    /// Adds the clue for a key event. If an injected fault of a fence device or an agent may have caused the event, it
+    /// also queues that fault. The violation that is being explained is no clue to itself.
+    /// </summary>
     private void AddKeyEventClue(KeyEvent keyEvent)
     {
         var clue = Clue.FromKeyEvent(keyEvent, GetWeight(keyEvent.What));
@@ -145,9 +165,16 @@ internal sealed class CausalWalk(RecordedRun run)
         where T : Verb
     {
         var last = run.FindLastAction(eventNumber, verb => verb is T);
-        return last is null || (last.Until > last.From && last.Until <= run.EventAt(eventNumber).Time) ? null : last;
+        if (last is null) return null;
+        // Until equals From for an instantaneous fault, and is -1 for one that was never undone. Both count as active.
+        var hasEnded = last.Until > last.From && last.Until <= run.EventAt(eventNumber).Time;
+        return hasEnded ? null : last;
     }
 
+    /// <summary>
+    /// Adds a clue that says who decided on an agent's action. For a start it also adds where else the resource was
+    /// active, and queues the reason why the deciding node believed other nodes to be off.
+    /// </summary>
     private void AddAgentActionClues(RecordedEvent recorded, RecordedStep step, RunAction action)
     {
         var decider = recorded.Kind == RecordedKind.Message ? recorded.From ?? step.Node : step.Node;
@@ -162,6 +189,9 @@ internal sealed class CausalWalk(RecordedRun run)
         EnqueueKnownOffCause(recorded.Number, decider);
     }
 
+    /// <summary>
+    /// Adds the node's previous view and, if the node now has quorum, the nodes whose quorum conflicts with that.
+    /// </summary>
     private void AddQuorumConflictClues(long eventNumber, NodeId node, QuorumDecided decided)
     {
         if (run.FindLastKeyEvent(eventNumber - 1, keyEvent => keyEvent.Node == node && keyEvent.What is ViewChanged)
@@ -185,6 +215,7 @@ internal sealed class CausalWalk(RecordedRun run)
     private void EnqueueKnownOffCause(long eventNumber, NodeId node)
     {
         var since = 0L;
+        // The steps come newest first, so this ends at the oldest report since the set of off nodes was last empty.
         foreach (var step in run.StepsUpTo(eventNumber, node))
         {
             if (step.Happened is not FencingChanged changed) continue;
@@ -195,6 +226,10 @@ internal sealed class CausalWalk(RecordedRun run)
         if (since > 0) _eventsToExplain.Enqueue(since);
     }
 
+    /// <summary>
+    /// Adds a clue if the node has newly come to believe that other nodes are off. The clue counts as a wrong belief
+    /// if one of them in fact has power.
+    /// </summary>
     private void AddKnownOffClue(RecordedEvent recorded, RecordedStep step, FencingChanged changed)
     {
         var before = run.StepsUpTo(step.Number - 1, step.Node)
@@ -248,6 +283,9 @@ internal sealed class CausalWalk(RecordedRun run)
         _clues.Add(new Clue(recorded.Number, recorded.Time, recorded.Node, text, weight));
     }
 
+    /// <summary>
+    /// Says how long ago the timer was set. Returns an empty string if that was recently, or if no event set it.
+    /// </summary>
     private string DescribeLongWait(RecordedEvent recorded, Alarm timer)
     {
         if (recorded.Cause == 0) return "";

@@ -14,19 +14,22 @@ internal static class Silence
     /// <summary>Returns the number of the event that caused the silence, or null if none is found.</summary>
     public static long? FindCause(RecordedRun run, long eventNumber, NodeId receiver, NodeId silentPeer)
     {
-        var state = run.FindLastKeyEvent(
+        var lastPeerChange = run.FindLastKeyEvent(
             eventNumber,
             keyEvent => keyEvent.Node == silentPeer && keyEvent.What is PowerChanged or DaemonChanged or DaemonFrozen);
-        if (state?.What is PowerChanged { IsOn: false } or DaemonChanged { IsRunning: false }
+        if (lastPeerChange?.What is PowerChanged { IsOn: false } or DaemonChanged { IsRunning: false }
             or DaemonFrozen { IsFrozen: true })
-            return state.Number;
+            return lastPeerChange.Number;
+        // The peer runs, so look at the network. A cut made after the last lost packet is blamed only if no cut came
+        // before that packet.
         var packets = FindLostPackets(run, eventNumber, receiver, silentPeer);
         if (packets.Any(packet => packet.WasCut))
             return (run.FindLastAction(packets[^1].Number, IsLinkCut)
                 ?? run.FindLastAction(eventNumber, IsLinkCut))?.Number;
         if (packets.Count > 0 && run.FindLastAction(eventNumber, IsLinkDegradation) is { } linkFault)
             return linkFault.Number;
-        // Otherwise either the peer or the receiver was temporarily away.
+        // The network is not to blame. So the peer or the receiver was away for a while, and has since restarted or
+        // thawed, or its clock or disk has changed (PartChanged).
         return run.FindLastKeyEvent(
             eventNumber,
             keyEvent => (keyEvent.Node == silentPeer || keyEvent.Node == receiver) && keyEvent.What
@@ -41,6 +44,7 @@ internal static class Silence
     private static bool IsNetworkFault(Verb verb) =>
         verb.Kind is { Family: VerbFamily.Network, Role: VerbRole.Fault };
 
+    /// <summary>Returns the packets recently lost between two nodes, in either direction.</summary>
     private static List<LostPacket> FindLostPackets(RecordedRun run, long eventNumber, NodeId one, NodeId other)
     {
         var since = run.EventAt(eventNumber).Time - LookbackTokens * run.Scenario.Cluster.Timing.Token.Ticks;

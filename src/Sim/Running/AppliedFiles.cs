@@ -8,11 +8,17 @@ namespace Ocf.Sim;
 /// Tracks the revisions of the cluster file, and updates what the checkers expect as soon as the first node applies a
 /// new one.
 /// </summary>
+/// <remarks>
+/// A simulated file has two layers on top of the scenario's cluster: the operator's edits, and a
+/// <see cref="ClusterChange"/>, such as the removal or renaming of a group. That change is relative to the scenario's
+/// cluster and not to the previous revision. So a group that one change removes is back if the next change does not.
+/// </remarks>
 internal sealed class AppliedFiles(World world, OperatorIntent intents)
 {
+    // The change of the newest applied file.
     private ClusterChange _lastChange = new();
 
-    /// <summary>The group that the newest file lacks.</summary>
+    /// <summary>The index of the group that the newest file lacks; null for none.</summary>
     public int? RemovedGroup => _lastChange.Removed;
 
     public static AppliedFiles Attach(World world, OperatorIntent intents)
@@ -22,16 +28,22 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
         return applied;
     }
 
-    /// <param name="edited">The cluster of the scenario with the edits in that file.</param>
+    /// <summary>
+    /// Records that a node has applied the file <paramref name="next"/>, unless that is already known.
+    /// <paramref name="edited"/> is the scenario's cluster with the edits of that file, but without its
+    /// <paramref name="change"/>.
+    /// </summary>
     public void Add(ClusterConfiguration next, ClusterConfiguration edited, ClusterChange change)
     {
         var revision = (int)next.Agreed.Number;
         if (revision < world.Files.Count && world.Files[revision].Agreed == next.Agreed) return;
         ExpectImpliedActions(edited, change);
-        // A command may have been confirmed after the last change began but before the coordinator applied it.
+        // Forget the confirmed commands about nodes and groups that are deleted. The previous file is checked again,
+        // because a command may have been confirmed after that file's change began but before the coordinator applied
+        // it.
         world.Operators.ConfirmedCommands.ForgetDeleted(world.Files[^1]);
         world.Operators.ConfirmedCommands.ForgetDeleted(next);
-        // The first node may skip revisions.
+        // The list is indexed by revision. The first node may skip revisions, whose places this file then fills.
         while (world.Files.Count <= revision)
         {
             world.Files.Add(next);
@@ -40,8 +52,10 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
 
         world.Files[revision] = next;
         world.EditedConfigurations[revision] = edited;
-        if (revision < world.Files.Count - 1) return;
-        // The ground truth keeps the scenario's indexes, so a removed group counts as disabled.
+        var isNewestRevision = revision >= world.Files.Count - 1;
+        if (!isNewestRevision) return;
+        // The ground truth keeps the scenario's group indexes, so it cannot delete a group. A removed group counts as
+        // disabled instead, and one that is back counts as enabled if the file wants it started.
         if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed
             && edited.Groups[restoredGroup].Started)
             intents.RecordCommand(OperatorAction.Enable, node: default, restoredGroup, racesEarlierCommand: false);
@@ -59,7 +73,8 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
     }
 
     /// <summary>
-    /// Records the stops, starts and restarts that the change implies as orders, so that the checkers accept them.
+    /// Records the stops, starts and restarts that the change implies as if an operator had commanded them, so that the
+    /// checkers accept them.
     /// </summary>
     private void ExpectImpliedActions(ClusterConfiguration edited, ClusterChange change)
     {
@@ -68,14 +83,19 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
         if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed)
             orders.Record(OperatorAction.Enable, node: default, restoredGroup);
         if (change.Alias != _lastChange.Alias)
+        {
+            // An alias gives a group other ids. Introducing the new alias and dropping the old one both change ids.
             foreach (var (kind, group) in new[] { change.Alias, _lastChange.Alias }.OfType<(AliasKind, int)>())
             {
+                // A replacement changes the agent. A rename matters only to a resource without parameters, because its
+                // agent identifies the running copy by the id.
                 var causesRestart = kind == AliasKind.Replace
                     || (kind == AliasKind.Rename
                         && edited.Groups[group].Members.Any(each => each.Parameters.Count == 0));
                 if (causesRestart)
                     orders.Record(OperatorAction.Restart, node: default, edited.Groups[group].Members[0].Index);
             }
+        }
 
         orders.RecordPreferenceChange(_lastChange.Preferred, change.Preferred);
         orders.Record(world.EditedConfigurations[^1], edited);

@@ -11,6 +11,11 @@ namespace Ocf.Sim;
 /// First the operator follows the manual: a node to be removed is told to leave, and a node to be added starts with the
 /// new file. MODEL: one request is sent at a time, and only the newest waiting file is sent.
 /// </summary>
+/// <remarks>
+/// A file goes through these steps. It waits until a node is ready, which includes that the nodes to be removed are
+/// known off. If it adds nodes, it is sent as a dry run and then copied to the new nodes. Then it is sent for real, and
+/// again after each answer that is neither a success nor a refusal. <c>world.Files[^1]</c> is the newest applied file.
+/// </remarks>
 internal sealed class ConfigApplyClient(World world, AppliedFiles applied, ActionScheduler script)
 {
     private const string Command = "config apply";
@@ -26,7 +31,11 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     private SimFile? _pendingFile;
     private SimFile? _distributedFile;
     private SimFile? _sentFile;
+
+    // The request in progress; null if there is none.
     private SimCall? _call;
+
+    // Whether the loop of SendPending is active, either in a request or waiting for its next attempt.
     private bool _isSending;
 
     // Counts the requests, to choose the nodes round-robin.
@@ -41,10 +50,12 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
             world.Report(node: null, CommandTimelineEntries.FileReplaced);
         var file = world.FileRegistry.Add(RebaseOnNewestFile(edited, change));
         _recoveryCount = world.Exemptions.Quorums.RecoveryCount;
-        if (change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 })
-            && world.Nodes.All(node => node.StepCount == 0))
+        var changesNodesOrDevices =
+            change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 });
+        if (changesNodesOrDevices && world.Nodes.All(node => node.StepCount == 0))
         {
-            // The nodes start with that file, so the cluster has never seen those that it lacks.
+            // No node has run yet, so the nodes simply start with this file. The cluster then has never seen the nodes
+            // that the file lacks.
             var first = file.Cluster with { Agreed = new AgreedText((ulong)world.Files.Count, file.Text) };
             applied.Add(first, edited, change);
             foreach (var node in first.AllNodes) world.Nodes[node.Index].Program.File = first;
@@ -55,7 +66,7 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         if (!_isSending) SendPending();
     }
 
-    /// <returns>False if no client runs.</returns>
+    /// <summary>Kills the client, whose file is then not sent again. Returns false if no client runs.</summary>
     public bool Kill()
     {
         if (_call is not { } call) return false;
@@ -75,14 +86,21 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         var removed = world.Files[^1].AllNodes - file.Cluster.AllNodes;
         AskToLeave(removed);
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node, removed))];
-        if (ready.Length == 0) script.After(RetryDelay, SendPending);
-        else Send(file, ready[_requestCount++ % ready.Length], removed);
+        if (ready.Length == 0)
+        {
+            script.After(RetryDelay, SendPending);
+            return;
+        }
+
+        var receiver = ready[_requestCount % ready.Length];
+        _requestCount++;
+        Send(file, receiver, removed);
     }
 
     /// <summary>
     /// Adapts a waiting file to a recovery that has happened since. Forcing the old file would give the lost nodes
     /// their votes back and cost the survivors their quorum, so the operator edits the recovered file instead
-    /// (an-edit-that-has-waited-keeps-a-recovery).
+    /// (see the scenario an-edit-that-has-waited-keeps-a-recovery).
     /// </summary>
     private SimFile AdaptToRecovery(SimFile file)
     {
@@ -97,7 +115,10 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
                 recipe.Change.CommentBytes);
     }
 
-    /// <summary>Whether the node can accept the change, judged by what an operator would see in its status.</summary>
+    /// <summary>
+    /// Whether the node can accept the change, judged by what an operator would see in its status: it is a healthy
+    /// member with quorum, runs the newest file, and knows that all <paramref name="removed"/> nodes are off.
+    /// </summary>
     private bool IsReady(SimNode node, NodeSet removed) =>
         node is { IsHealthy: true, Stack: { Context.IsRemote: false } stack } && world.Truth.Beliefs.IsQuorate(node.Id)
         && stack.Context.Configuration.Agreed.Text == world.Files[^1].Agreed.Text
@@ -117,28 +138,41 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
             var decided = answer as ChangeDecided;
             if (decided is { Outcome: ChangeOutcome.Acceptable } && _pendingFile == file) Distribute(file, added);
             var isDone = decided?.Outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
+            // A refusal is final only if the node is still ready. Otherwise the file is tried again.
             var isRefused = decided?.Outcome == ChangeOutcome.Refused && IsReady(node, removed);
             if (isRefused)
                 world.Report(node: null, CommandTimelineEntries.NoEffect(Command, $"{decided?.Objections[0].Why}"));
             if ((isDone || isRefused) && _pendingFile == file) _pendingFile = null;
+            // After a success, ask the node for the new revision before the next file is sent.
             if (isDone) SendRequest(node, new GetConfiguration(decided?.Revision ?? 0, Timeout), _ => SendPending());
             else script.After(RetryDelay, SendPending);
         });
     }
 
     /// <summary>
-    /// Whether the operator forces the change. Among other cases, it is not forced during an upgrade, when the cluster
-    /// rightly refuses to delete or redefine a resource that may be running.
+    /// Whether the operator forces the change. It is not forced if it changes a watchdog, or renames or regroups
+    /// resources so that one id inherits the commands of another. Nor is it forced if it deletes or redefines a
+    /// resource during an upgrade: at the old protocol level the cluster rightly refuses that, because it could not
+    /// stop the resource by its previous definition.
     /// </summary>
-    private bool MayForce(SimFile file, SimNode node) => KeepsWatchdogs(file.Cluster)
-        && Regrouping.ComputeHeirs(world.Files[^1], file.Cluster).Length == 0
-        && (world.Truth.Beliefs.ViewOf(node.Id) is { Level: >= FeatureLevel.Definitions }
-            || world.Files[^1].Resources.All(each => file.Cluster.FindResource(each.Id) is >= 0 and var index
-                && each.HasSameDefinition(file.Cluster.Resources[index])));
+    private bool MayForce(SimFile file, SimNode node)
+    {
+        if (!KeepsWatchdogs(file.Cluster)) return false;
+        var changesIds = Regrouping.ComputeHeirs(world.Files[^1], file.Cluster).Length != 0;
+        if (changesIds) return false;
+        var remembersDefinitions = world.Truth.Beliefs.ViewOf(node.Id) is { Level: >= FeatureLevel.Definitions };
+        return remembersDefinitions || KeepsDefinitions(file.Cluster);
+    }
+
+    private bool KeepsDefinitions(ClusterConfiguration next) => world.Files[^1].Resources.All(each =>
+    {
+        var index = next.FindResource(each.Id);
+        return index >= 0 && each.HasSameDefinition(next.Resources[index]);
+    });
 
     /// <summary>
-    /// Whether the change leaves the terms of all watchdogs unchanged. If not, the operator heeds the warning that it
-    /// could reset a node, or wrongly assume that a node was reset.
+    /// Whether the change leaves each node's watchdog settings (its "terms", such as the timeout) unchanged. If not,
+    /// the operator heeds the warning that the change could reset a node, or wrongly assume that a node was reset.
     /// </summary>
     private bool KeepsWatchdogs(ClusterConfiguration next) => (world.Files[^1].AllNodes & next.AllNodes)
         .Where(node => WatchdogTerms.FromDevice(world.Files[^1].FindWatchdog(node)) != WatchdogTerms.FromDevice(
@@ -168,10 +202,12 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     private FileRecipe RebaseOnNewestFile(ClusterConfiguration edited, ClusterChange change)
     {
         var last = world.FileRegistry.RecipeOf(world.Files[^1]);
+        // The nodes that commands have added belong to the change that lacked them, so a new change starts with none.
         var added = ReferenceEquals(change, last.Change) ? last.Added : NodeSet.Empty;
         return last with { Edited = edited, Change = change, Added = added };
     }
 
+    /// <summary>Commands those of the nodes that are healthy and have quorum to leave, once per incarnation.</summary>
     private void AskToLeave(NodeSet nodes)
     {
         foreach (var id in nodes)
@@ -185,8 +221,9 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     }
 
     /// <summary>
-    /// Repeats the leave command later if needed. A node that has rejoined blocks its own removal, and the other nodes
-    /// log that.
+    /// Repeats the leave command later if needed, because a node that has rejoined blocks its own removal. The other
+    /// nodes then stay on a file that still lists it, and report why they lag. This check repeats until no such node is
+    /// left, or another file has been sent.
     /// </summary>
     private void RepeatLeave(NodeSet nodes, SimFile file) => script.After(RepeatLeaveDelay, () =>
     {

@@ -13,6 +13,7 @@ namespace Ocf.Sim;
 internal sealed class DatabaseOperator(
     World world, ActionScheduler script, IClusterEditor editor, int resource, SimReplication copies)
 {
+    /// <summary>At one request per <see cref="PollInterval"/>, the operator gives up after two minutes.</summary>
     private const int MaxRequests = 240;
 
     private static readonly long PollInterval = TimeSpan.TicksPerSecond / 2;
@@ -20,10 +21,11 @@ internal sealed class DatabaseOperator(
     private readonly string _resourceId = world.Configuration.Resources[resource].Id;
     private int _requestCount;
 
-    /// <param name="goal">Null to cancel.</param>
+    /// <summary>Orders a procedure with this goal, or cancels the running procedure if the goal is null.</summary>
     public void GiveCommand(DatabaseGoal? goal)
     {
         var date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond;
+        // A restore without a target time gets the current time, and the simulator notes which writes it is to keep.
         if (goal is { Task: DatabaseTask.Restore, Time: 0 })
         {
             copies.Writes.RecordRestoreTarget(date);
@@ -36,6 +38,7 @@ internal sealed class DatabaseOperator(
         Send(new DatabaseOrder(copies.NextId(), _resourceId, goal, Date: date));
     }
 
+    /// <summary>Sends the order, and repeats it until the cluster either objects or accepts it.</summary>
     private void Send(DatabaseOrder order) => SendRequest(new OrderDatabase(order), answer =>
     {
         if (answer is Previewed { Objection: not "" and var objection })
@@ -49,7 +52,8 @@ internal sealed class DatabaseOperator(
 
     /// <summary>
     /// Polls the database's record until the procedure needs no more help. Meanwhile it sets the version parameter when
-    /// that is due, and orders an undo after a failure. A null task means a cancellation.
+    /// that is due, and orders an undo after a failure. A null task means a cancellation. A restart or a restore needs
+    /// no help.
     /// </summary>
     private void SuperviseProcedure(DatabaseTask? task, bool isVersionSet)
     {
@@ -62,6 +66,8 @@ internal sealed class DatabaseOperator(
             {
                 var databaseRecord = DatabaseKeys.Parse<DatabaseRecord>(
                     response.Entries.Select(each => each.Value).FirstOrDefault());
+                // Former.Successor is where the upgraded database ran when an undo began. If the cancellation has left
+                // no procedure open, set the version back to that one. Parameters[0] is "version=N".
                 if (task is null
                     && databaseRecord is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
                     editor.AddEdit($"resource update {_resourceId} {upgraded.Parameters[0]}");
@@ -69,6 +75,7 @@ internal sealed class DatabaseOperator(
                 // The editor returns null if it accepts the edit.
                 if (!isVersionSet && procedure.Goal.GetRequiredParameters(procedure.Stage) is { } place)
                     isVersionSet = editor.AddEdit($"resource update {_resourceId} {place.Parameters[0]}") is null;
+                // From the stage Following on, the procedure cannot fail any more.
                 if (procedure.Stage >= DatabaseStage.Following) return;
                 if (procedure.Failure != "")
                 {
@@ -81,6 +88,10 @@ internal sealed class DatabaseOperator(
         });
     }
 
+    /// <summary>
+    /// Sends a request to the next healthy member with quorum. The callback gets null if there is none, and is never
+    /// called once the operator has given up.
+    /// </summary>
     private void SendRequest(ClientRequest request, Action<ClientAnswer?> onAnswer)
     {
         _requestCount++;
@@ -92,9 +103,14 @@ internal sealed class DatabaseOperator(
         ];
         world.Truth.DryRuns.OnDisturbed();
         // Defer the callback, because the answer arrives during a step of the node.
-        if (ready is []) script.After(delay: 0, () => onAnswer(null));
-        else new SimCall(
-            ready[_requestCount % ready.Length], answer => script.After(delay: 0, () => onAnswer(answer)))
-                .Send(request);
+        if (ready is [])
+        {
+            script.After(delay: 0, () => onAnswer(null));
+            return;
+        }
+
+        var receiver = ready[_requestCount % ready.Length];
+        var call = new SimCall(receiver, answer => script.After(delay: 0, () => onAnswer(answer)));
+        call.Send(request);
     }
 }

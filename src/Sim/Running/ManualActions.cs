@@ -9,6 +9,10 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class ManualActions(World world, WorldFacts facts)
 {
+    /// <summary>
+    /// Performs the action on the node, directly in the ground truth. A move stops the resource where it runs, and
+    /// starts it on <paramref name="node"/>. <paramref name="resource"/> is an index in the scenario's cluster.
+    /// </summary>
     public void Perform(NodeId node, int resource, ManualAction action)
     {
         var truth = world.Truth;
@@ -24,19 +28,34 @@ internal sealed class ManualActions(World world, WorldFacts facts)
             return;
         }
 
+        // The oracle tracks the promoted role like a resource of its own. Pick the one that the action changes.
         var state =
             action is ManualAction.Promote or ManualAction.Demote
                 ? truth.Promotion(resource)
                 : truth.Resource(resource);
         var before = state.PresentOn;
-        if (action == ManualAction.Move) truth.OnStopped(resource, presentOn.Lowest);
-        if (action == ManualAction.Stop) truth.OnStopped(resource, node);
-        else if (action == ManualAction.Promote) truth.OnPromoted(resource, node);
-        else if (action == ManualAction.Demote) truth.OnDemoted(resource, node);
-        else truth.Copies.Start(file.Resources[indexInFile] with { Index = resource }, node);
+        switch (action)
+        {
+            case ManualAction.Stop:
+                truth.OnStopped(resource, node);
+                break;
+            case ManualAction.Promote:
+                truth.OnPromoted(resource, node);
+                break;
+            case ManualAction.Demote:
+                truth.OnDemoted(resource, node);
+                break;
+            default: // A start or a move.
+                if (action == ManualAction.Move) truth.OnStopped(resource, presentOn.Lowest);
+                truth.Copies.Start(file.Resources[indexInFile] with { Index = resource }, node);
+                break;
+        }
 
-        if (action != ManualAction.Move) state.StartedExternallyOn |= state.PresentOn - before;
-        state.UnnoticedChangeOn |= (state.PresentOn - before) | (before - state.PresentOn);
+        var startedOn = state.PresentOn - before;
+        var stoppedOn = before - state.PresentOn;
+        // StartedExternallyOn is only about resources that the cluster manages, and a move needs an unmanaged one.
+        if (action != ManualAction.Move) state.StartedExternallyOn |= startedOn;
+        state.UnnoticedChangeOn |= startedOn | stoppedOn;
         truth.Resource(resource).IsDisturbed = true;
         truth.OnDataChanged(resource);
         truth.OnFaultChanged();

@@ -7,7 +7,8 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Simulates operators who send <see cref="RunProcedure"/> as the command line does, never forced. Each asks the
-/// members in turn until one decides. The invariant L3 checks the answers against the files and keys on the machines.
+/// members in turn until one decides. A procedure adds a node, removes one, or rotates the cluster's key. The invariant
+/// L3 checks the answers against the files and keys on the machines.
 /// </summary>
 internal sealed class ProcedureClients(World world, ActionScheduler script)
 {
@@ -23,8 +24,15 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
     private NodeSet _possiblyRemoved;
     private int _requestCount;
 
+    /// <summary>
+    /// What the newest cluster file is built from. Its keys are the current one, then any previous one.
+    /// </summary>
     private FileRecipe NewestRecipe => world.FileRegistry.RecipeOf(world.Files[^1]);
 
+    /// <summary>
+    /// Starts a client. <paramref name="node"/> is the node to add or remove, or the preferred node to ask for a
+    /// rotation.
+    /// </summary>
     public void Run(ProcedureKind kind, NodeId node)
     {
         world.Operators.HasSentAny = true;
@@ -32,7 +40,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
         Send(_clients[^1]);
     }
 
-    /// <returns>False if no client runs.</returns>
+    /// <summary>Kills the clients that are waiting for an answer. Returns false if there are none.</summary>
     public bool Kill()
     {
         var running = _clients.FindAll(each => each.Call is not null);
@@ -66,6 +74,8 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
             _ => CommandTimelineEntries.NoEffect(CancelCommand, text),
         });
         if (decided is not { Outcome: ChangeOutcome.Committed }) return;
+        // The answer's text names the procedure that was cancelled. If that was the removal of a node, the node must
+        // still be in the file.
         var file = world.Files[(int)decided.Revision];
         foreach (var node in _possiblyRemoved - file.AllNodes)
             if (text.Contains($"'{ProcedureGoal.ForRemovalOf(world.Configuration.NameOf(node)).Command}'"))
@@ -74,7 +84,8 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
 
     private void Send(Client client)
     {
-        if (!_clients.Contains(client)) return;
+        var wasKilled = !_clients.Contains(client);
+        if (wasKilled) return;
         var isRotation = client.Kind == ProcedureKind.RotateKey;
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node) && (isRotation || node.Id != client.Node))];
         // Additions and removals of the same node are sent one at a time, in order.
@@ -86,8 +97,17 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
             return;
         }
 
-        var member = Array.Find(ready, each => each.Id == client.Node) ?? ready[_requestCount++ % ready.Length];
-        var goal = client.Goal ??= CreateGoal(client);
+        // Only a rotation can find the client's own node among the ready ones. Otherwise ask the members in turn.
+        var member = Array.Find(ready, each => each.Id == client.Node);
+        if (member is null)
+        {
+            member = ready[_requestCount % ready.Length];
+            _requestCount++;
+        }
+
+        client.Goal ??= CreateGoal(client);
+        var goal = client.Goal;
+        // An addition is first sent as a dry run. If that is acceptable, the new machine joins and it is sent for real.
         var request = new RunProcedure(
             goal, Timeout, IsDryRun: client is { Kind: ProcedureKind.AddNode, HasJoined: false });
         if (client.Kind == ProcedureKind.RemoveNode) world.Operators.NodesToRemove += client.Node;
@@ -103,6 +123,10 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
     private bool IsReady(SimNode node) => node is { IsHealthy: true, Stack.Context.IsRemote: false }
         && world.Truth.Beliefs.IsQuorate(node.Id) && !world.RemovedNodes.Contains(node.Id);
 
+    /// <summary>
+    /// Creates the goal. Its <c>OldKey</c> is the key that a new node has been given, or the key that a rotation
+    /// replaces.
+    /// </summary>
     private ProcedureGoal CreateGoal(Client client)
     {
         var node = NodeContact.FromConfiguration(client.Node, world.Configuration.Nodes[client.Node.Index]);
@@ -119,6 +143,8 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
         client.Call = null;
         if (client.Kind == ProcedureKind.RemoveNode)
         {
+            // After these two outcomes nothing was done. Unless an earlier request may have begun the removal, the
+            // checkers then stop expecting it.
             if (outcome is not (ChangeOutcome.Refused or ChangeOutcome.Unavailable)) _possiblyRemoved += client.Node;
             if (!_possiblyRemoved.Contains(client.Node)) world.Operators.NodesToRemove -= client.Node;
         }
@@ -159,24 +185,36 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
     {
         var file = world.Files[(int)decided.Revision];
         var isReallyDone = goal.Kind == ProcedureKind.RotateKey
-            ? file.AllNodes.Select(each => world.Nodes[each.Index].Keys).All(keys =>
-                !keys.InUse.Contains(goal.OldKey) && (!keys.Has(goal.OldKey) || decided.Objections.Count > 0))
+            ? IsOldKeyRetired(file, goal, decided)
             : file.AllNodes.Contains(node) == (goal.Kind == ProcedureKind.AddNode);
         if (!isReallyDone) world.ReportWrongAnswer($"'{goal.Command}' is confirmed, and is not done");
     }
 
+    /// <summary>
+    /// Whether no node uses the old key any more. A node may still have the key's file only if the answer carries an
+    /// objection.
+    /// </summary>
+    private bool IsOldKeyRetired(ClusterConfiguration file, ProcedureGoal goal, ChangeDecided decided) =>
+        file.AllNodes.Select(each => world.Nodes[each.Index].Keys).All(keys =>
+            !keys.InUse.Contains(goal.OldKey) && (!keys.Has(goal.OldKey) || decided.Objections.Count > 0));
+
+    /// <summary>One run of an operator's command.</summary>
     private sealed class Client(ProcedureKind kind, NodeId node)
     {
         public ProcedureKind Kind => kind;
 
         public NodeId Node => node;
 
+        /// <summary>Fixed at the first request, so that a retry asks for the same thing. Null until then.</summary>
         public ProcedureGoal? Goal { get; set; }
 
+        /// <summary>The request that awaits its answer; null if there is none.</summary>
         public SimCall? Call { get; set; }
 
+        /// <summary>For an addition: whether the dry run was accepted, and the new machine has joined.</summary>
         public bool HasJoined { get; set; }
 
+        /// <summary>The number of requests that have ended without a decision.</summary>
         public int Attempts { get; set; }
     }
 }

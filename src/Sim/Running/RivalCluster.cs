@@ -8,10 +8,11 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates a whole cluster at another site that competes for the arbitrated tickets. It is a second world, whose
-/// nodes have the same numbers as those of the first. It therefore has its own event queue, which is advanced from
-/// events of the first world and shares its time. Its key events are reported to the first world, and so count in the
-/// run's hash.
+/// Simulates a whole cluster at another site that competes for the arbitrated tickets. Its nodes have the same numbers
+/// as those of the scenario's own cluster, so it lives in a second world, <see cref="World"/>, beside the first or
+/// "home" world. The second world has its own event queue. To keep both on the same time, this class schedules a
+/// wake-up in the home world for each next event of the second. Its key events are reported to the home world, and so
+/// count in the run's hash.
 /// </summary>
 internal sealed class RivalCluster : IWorldPart, IOtherCluster
 {
@@ -25,16 +26,22 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private readonly SimStage _stage;
     private readonly ComponentStatusWatcher _story;
     private readonly SharedArbiterConnection _arbiters;
+
+    // Cached, so that a wake-up allocates no delegate.
     private Action<IScenarioHost>? _runNextEvent;
 
     // The time of the scheduled wake-up; -1 if there is none.
     private long _wakeUpTime = -1;
+
+    // True during RunInWorld, so that a nested call only runs its action.
     private bool _isEntered;
 
     // Whether this site's state concerned the checkers of the first world at the last check.
     private bool _wasRelevant;
 
-    /// <param name="actions">The run's log of actions.</param>
+    /// <summary>
+    /// Creates the second world. The actions performed in it are added to the run's log <paramref name="actions"/>.
+    /// </summary>
     public RivalCluster(
         World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, ActionLog actions)
     {
@@ -50,6 +57,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         };
         World = new World(
             cluster, build, new CodecFormat(Composition.CodecOf(cluster)), new PrefixedChoices(home.Choices), options);
+        // The other site has no steps of its own, so none is ever done.
         _facts = new WorldFacts(World, _ => false);
         _script = new ActionScheduler(World.Simulation);
         _story = new ComponentStatusWatcher(_facts, testbed.Story, World.Report);
@@ -58,7 +66,8 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
             ForwardTo = action => actions.Add(action with { Verb = new OtherClusterVerb(action.Verb, cluster) }),
         };
 
-        // An exemption at the other site does not apply here, and no verb that can fail or stop a run acts there.
+        // The three empty callbacks would grant an exemption, fail the run and stop the run. An exemption at the other
+        // site does not apply to the home world, and no verb that can fail or stop a run acts at the other site.
         _stage = new SimStage(World, _facts, _script, forwardingLog, _ => { }, _ => { }, () => { });
         World.Chronicle.EventAdded += ForwardKeyEvent;
     }
@@ -96,7 +105,9 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         action(_stage);
         if (World.Truth.ChangedAspects != Aspect.None) ObserveChanges();
         _isEntered = false;
-        if (World.Simulation.NextTime is not { } next || (_wakeUpTime >= 0 && _wakeUpTime <= next)) return;
+        if (World.Simulation.NextTime is not { } next) return;
+        var isWakeUpEarlyEnough = _wakeUpTime >= 0 && _wakeUpTime <= next;
+        if (isWakeUpEarlyEnough) return;
         _wakeUpTime = next;
         _home.Simulation.ScheduleAt(next, new ScheduledEvent(this, Code: 0, Number: next));
     }
@@ -104,6 +115,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     /// <summary>Runs a single event of the other world, so that the checkers see each state.</summary>
     public void HandleEvent(in ScheduledEvent occurrence)
     {
+        // A wake-up carries its time in Number. Ignore one that an earlier wake-up has replaced.
         if (occurrence.Number != _wakeUpTime) return;
         _wakeUpTime = -1;
         _runNextEvent ??= _ => World.Simulation.Step(World.Simulation.Now);
@@ -113,6 +125,9 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     /// <summary>This cluster as a rival for one ticket.</summary>
     public IControllableRivalSite RivalFor(ArbitratedTicket ticket) => new Rival(this, ticket);
 
+    /// <summary>
+    /// Processes the changes in the second world, and wakes the home world's checkers if they are concerned.
+    /// </summary>
     private void ObserveChanges()
     {
         var isOnlyRaised = World.Truth.ChangedAspects == Aspect.Raised;
@@ -121,13 +136,16 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         World.Truth.ClearNewEvents();
         _script.RunReadyActions();
 
-        // Only a use of a ticket and a slow clock concern the checkers. A renewal must not keep the run going.
+        // The home world's checkers care only whether this site uses a ticket or has a slow clock. They run when that
+        // begins or ends, and for each change in between. The exception is a change that is only a raised event, such
+        // as a lease renewal: it would count as activity, and keep the run going until its limit.
         var isRelevant = World.Sites?.IsAnyClockSlow == true
             || World.Configuration.ArbitratedTickets.Any(each => UsesTicket(each.Id));
         if (isRelevant != _wasRelevant || (isRelevant && !isOnlyRaised)) _home.Truth.ChangedAspects |= Aspect.Resources;
         _wasRelevant = isRelevant;
     }
 
+    /// <summary>Whether a node of this site holds the ticket, or runs a resource that depends on it.</summary>
     private bool UsesTicket(string ticket) =>
         Truth.Tickets?.GetHolders(ticket).IsEmpty == false
             || TicketUsageTracker.FindRunningInstances(Truth, ticket).Any();
@@ -156,6 +174,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
                     foreach (var node in nodes) _stage.Injector.PowerOn(node);
                 };
             default:
+                // Take the ticket by force: first revoke it from its holder, then grant it to this site.
                 RepeatUntilDone(new(ticket, IsGrant: false, IsForced: true), MaxAttempts, () =>
                     RepeatUntilDone(new(ticket, IsGrant: true, IsForced: true), MaxAttempts, () => { }));
                 return () => { };

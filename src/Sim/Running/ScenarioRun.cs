@@ -10,13 +10,21 @@ namespace Ocf.Sim;
 /// and meters observe each change. The run ends at its time limit, after a failure, or once the steps are done and the
 /// cluster has settled.
 /// </summary>
+/// <remarks>
+/// Three observers see each change: the claims of the scenario, the invariants, and the meters, which measure times
+/// such as the downtime. A liveness failure is a claim or invariant that waited in vain for something. At each one the
+/// run records a <see cref="Standstill"/>, a snapshot of what every node says it is waiting for. A run that has passed
+/// may continue with an <see cref="Epilogue"/>, in which the nodes' answers are checked and a simulated operator steps
+/// in. Times of type <c>long</c> are ticks of simulated time.
+/// </remarks>
 internal sealed class ScenarioRun
 {
     /// <summary>How long the cluster must have been quiet before a run may end early.</summary>
     private static readonly long QuietPeriod = TimeSpan.FromSeconds(5).Ticks;
 
     /// <summary>
-    /// An application may keep the cluster busy for ever, so its run goes on only so long after its work.
+    /// A simulated application may keep the cluster busy for ever, so that it never gets quiet. A run with applications
+    /// therefore waits for quiet only this long after its work is complete.
     /// </summary>
     private static readonly long MaxTimeAfterWork = TimeSpan.FromSeconds(15).Ticks;
 
@@ -41,26 +49,43 @@ internal sealed class ScenarioRun
     private readonly ActionLog _actions = new();
     private readonly Recorder? _recorder;
     private readonly List<Standstill> _standstills = [];
+
+    // A settled run does not end before this time. Zero unless the scenario expects lasting service.
     private readonly long _earliestEnd;
+
+    // Lets the simulated applications run after each event; null if the run has none.
     private readonly Action? _advancePrograms;
 
     // The numbers of liveness failures for which a Standstill has been recorded.
     private (int Claims, int Invariants) _recordedLivenessFailures;
+
+    // Null until the epilogue begins.
     private Epilogue? _epilogue;
+
+    // Null until the claims and meters are finished, which happens just before the epilogue.
     private ScenarioResults? _scenarioResults;
+
+    // The scenario's time limit, extended when an epilogue begins.
     private TimeSpan _limit;
 
-    // In ticks: the last change of any kind, the last one that counts as activity, and the last check at which a run
-    // with applications still had work to do.
+    // The time of the last change of any kind.
     private long _lastChange;
+
+    // The time of the last change that counts as activity, which a lease renewal does not.
     private long _calmSince;
+
+    // For a run with applications: the last end check at which steps or invariants were still incomplete.
     private long _lastIncomplete;
     private long _nextEndCheck;
+
+    // The claims' deadline for which an observation was last scheduled; -1 for none.
     private long _nextDeadline = -1;
 
     // The time at which a failed run ends; -1 while nothing has failed.
     private long _endAfterFailure = -1;
     private bool _isInitialBootOver;
+
+    // Whether a step has stopped the run.
     private bool _isStopped;
 
     public ScenarioRun(Scenario scenario, ulong seed, RunOptions options)
@@ -135,6 +160,7 @@ internal sealed class ScenarioRun
 
         var now = new TimeSpan(_world.Simulation.Now);
         if (now >= _limit && _steps.BlockingStep is { } step) _invariants.RecordUnfinishedStep(step);
+        // A run is cut short if it has reached its time limit after the last fault.
         var isCutShort = now >= _limit && !_steps.HasActiveSteps && _workloads.AreOver && _commands.IsFinished;
         var invariants = _invariants.Results(isCutShort);
         var scenarioResults = _scenarioResults ?? FinishClaimsAndMeters(now);
@@ -155,7 +181,8 @@ internal sealed class ScenarioRun
             Files = _world.Files,
         };
 
-        // A claim may fail, or stay open, only when the run ends.
+        // Record what the nodes wait for if the verdict is undecided or the caller wants the last status. Otherwise
+        // check for new liveness failures once more, because a claim may fail only when the run ends.
         if (result.Verdict == Verdict.Undecided || (_options.KeepsLastStatus && bug == ""))
             _standstills.Add(Standstill.Capture(_world));
         else if (bug == "") RecordStandstillIfNewFailure(_claims.LivenessFailures);
@@ -163,13 +190,15 @@ internal sealed class ScenarioRun
     }
 
     /// <summary>
-    /// Whether a claim counts for this run. A generated cluster may rightly never serve its clients, who then have no
-    /// history to check. A history of the replicated state is also covered by the exemption under which that state was
-    /// lost.
+    /// Whether a claim counts for this run. Only a claim about the clients' history in a generated cluster can be
+    /// dropped, in two cases. The replicated state that held the clients' registers was lost through faults that no
+    /// cluster can survive. Or no operation succeeded: a generated cluster may rightly never serve its clients, who
+    /// then have no history to check.
     /// </summary>
     private bool IsClaimApplicable(ClaimResult result, IReadOnlyList<PromiseResult> invariants)
     {
-        if (_scenario.FeatureIndexes.Count == 0 || result.Claim.Kind != ClaimKind.History) return true;
+        var isClusterGenerated = _scenario.FeatureIndexes.Count != 0;
+        if (!isClusterGenerated || result.Claim.Kind != ClaimKind.History) return true;
         var workload = _scenario.Workloads[result.Claim.Workload];
         var loss = invariants.FirstOrDefault(each => each.Promise == StateTestbed.StateAgreement)?.Violation;
         if (workload.Kind == WorkloadKind.StateRegister && loss is { IsBeyondBudget: true } && loss.At <= result.At)
@@ -180,7 +209,7 @@ internal sealed class ScenarioRun
 
     /// <summary>
     /// Whether the exception may come from a user's component, in which case it fails the run. The excluded types are
-    /// those with which a search aborts a run.
+    /// the ones with which a search strategy aborts a run, so they must propagate.
     /// </summary>
     private bool MayComeFromPlugin(Exception fault) => _scenario.Testbed.Components.Count > 0
         && fault is not (DivergedException or RedundantRunException or ThreadInterruptedException);
@@ -226,6 +255,7 @@ internal sealed class ScenarioRun
         _story.Check();
         _invariants.Look(changed);
         _workloads.Check(changed);
+        // Claims and meters stop observing once their results are final. An observer takes the place of the meters.
         if (_scenarioResults is null && IsInitialBootOver()) _claims.Observe(now, _facts);
         if (_options.Observer is { } observer) observer(_world, changed);
         else if (_scenarioResults is null) _meters.Look();
@@ -236,13 +266,17 @@ internal sealed class ScenarioRun
         ScheduleDeadlineObservation();
     }
 
-    // Claims ignore the initial boot, so that 'always: up(n1)' can hold. That boot is over for a node that a step has
-    // powered off, and for all nodes as soon as the cluster starts or fences anything.
+    /// <summary>
+    /// Whether the claims may begin to observe. They ignore the initial boot, so that <c>always: up(n1)</c> can hold.
+    /// That boot is over once no node is still in it, which includes a node that a step has powered off, or as soon as
+    /// the cluster starts or fences anything.
+    /// </summary>
     private bool IsInitialBootOver()
     {
         if (_isInitialBootOver) return true;
-        _isInitialBootOver =
-            !_world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 })
+        var isAnyNodeInFirstBoot =
+            _world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 });
+        _isInitialBootOver = !isAnyNodeInFirstBoot
             || _world.Truth.ChangedResources.Count > 0 || _world.Nodes.Any(node => _facts.FenceAttempts(node.Id) > 0);
         return _isInitialBootOver;
     }
@@ -262,32 +296,57 @@ internal sealed class ScenarioRun
     private bool IsOver()
     {
         var now = _world.Simulation.Now;
-        RecordStandstillIfNewFailure(now == _lastChange ? _claims.LivenessFailures : _recordedLivenessFailures.Claims);
+        // The claims' failures change only when a change is observed, so they are counted only then.
+        var claimFailures = now == _lastChange ? _claims.LivenessFailures : _recordedLivenessFailures.Claims;
+        RecordStandstillIfNewFailure(claimFailures);
         if (_isStopped) return true;
-        // Try the epilogue even at the limit: a cluster that retries a broken fence device needs an operator, and never
-        // settles.
-        if (now >= _limit.Ticks)
-            return _epilogue is not null || _options.Observer is not null || !AreStepsOver
-                || !AreInvariantsComplete(now) || !TryBeginEpilogue(now);
+        if (now >= _limit.Ticks) return IsOverAtLimit(now);
+
+        // A failed run continues for a short time, so that the consequences of the failure show.
         if (_endAfterFailure < 0 && _options.StopAtFailure && HasFailed(now))
             _endAfterFailure = now + _options.Aftermath.Ticks;
         if (_endAfterFailure >= 0 && now >= _endAfterFailure) return true;
+
         if (now < _nextEndCheck || _epilogue is { IsPolling: true }) return false;
         _nextEndCheck = now + EndCheckInterval;
+        return RunEndCheck(now);
+    }
+
+    /// <summary>
+    /// Decides whether a run that has reached its time limit ends, or continues with the epilogue. The epilogue is
+    /// tried even here, because a cluster that retries a broken fence device needs an operator, and never settles.
+    /// </summary>
+    private bool IsOverAtLimit(long now)
+    {
+        if (_epilogue is not null || _options.Observer is not null) return true;
+        if (!AreStepsOver || !AreInvariantsComplete(now)) return true;
+        var hasEpilogueBegun = TryBeginEpilogue(now);
+        return !hasEpilogueBegun;
+    }
+
+    /// <summary>Makes the periodic check of whether the run can end before its limit. Returns true if so.</summary>
+    private bool RunEndCheck(long now)
+    {
         if (_options.IsGivenUp()) return true;
+        // An observer ends its run only through IsGivenUp.
         if (_options.Observer is not null) return false;
         _invariants.Poll();
+        // Advance returns true when the epilogue has ended.
         if (_epilogue is not null) return _epilogue.Advance(new TimeSpan(now), now - _calmSince >= QuietPeriod);
-        if (_advancePrograms is not null && !(AreStepsOver && AreInvariantsComplete(now))) _lastIncomplete = now;
-        return AreStepsOver && IsSettled(now) && !TryBeginEpilogue(now);
+        var hasApplications = _advancePrograms is not null;
+        if (hasApplications && !(AreStepsOver && AreInvariantsComplete(now))) _lastIncomplete = now;
+        if (!AreStepsOver || !IsSettled(now)) return false;
+        var hasEpilogueBegun = TryBeginEpilogue(now);
+        return !hasEpilogueBegun;
     }
 
     private bool HasFailed(long now) =>
         _invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _claims.AnyFailed);
 
     /// <summary>
-    /// Starts the epilogue if the run needs one. It is skipped, for example, for a rehearsal, which shows the last
-    /// status, and for a search, which would waste its choices on it.
+    /// Starts the epilogue if the run needs one, and returns whether it is now running. It is skipped for a rehearsal,
+    /// which shows the last status, for a search that reorders inputs, which would waste its choices on it, and when a
+    /// node deliberately sends wrong messages. It is also skipped if anything has failed, or the status may be false.
     /// </summary>
     private bool TryBeginEpilogue(long now)
     {
@@ -297,7 +356,8 @@ internal sealed class ScenarioRun
         if (_scenarioResults.Claims.Any(each => each.Verdict != Verdict.Held)) return false;
         var administrator = _options.HasOperator ? new SimAdministrator(_world, _stage, _invariants.Excuse) : null;
         _epilogue = new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _calmSince >= QuietPeriod);
-        if (_epilogue.Advance(new TimeSpan(now), isCalm: true)) return false;
+        var hasEndedAtOnce = _epilogue.Advance(new TimeSpan(now), isCalm: true);
+        if (hasEndedAtOnce) return false;
         _limit = new TimeSpan(now) + Epilogue.Limit;
         _nextEndCheck = now;
         return true;
@@ -345,7 +405,8 @@ internal sealed class ScenarioRun
 
     /// <summary>
     /// Whether a remote node is still attached to a previous view. It waits silently for a new coordinator for longer
-    /// than <see cref="QuietPeriod"/>, and L10 must not judge its outdated answers meanwhile.
+    /// than <see cref="QuietPeriod"/>. The run must not end meanwhile, because the invariant L10, which checks each
+    /// node's answers to <c>ocf query</c> in the epilogue, would see its outdated answers.
     /// </summary>
     private bool IsAboutToDetach(NodeId remote) =>
         !_world.Nodes[remote.Index].IsFrozen && _world.Truth.Beliefs.IsAttachedToPreviousView(remote);

@@ -85,7 +85,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
     public void SetDiskFault(NodeId node, DiskFaultKind kind, SpanDistribution latency)
     {
         GetMachine(node).Disk.SetFault(kind, latency);
-        // A lack of space is a reason to move resources, but not to fence.
+        // A disk that only lacks space counts as healthy: that is a reason to move resources, but not to fence.
         var isFull = kind is DiskFaultKind.NoSpace or DiskFaultKind.NoInodes;
         world.Truth.OnDiskChanged(node, isFull || kind is DiskFaultKind.None or DiskFaultKind.LowSpace);
         if (isFull) world.Truth.CommandRecorder.OnDiskFull(node);
@@ -135,8 +135,13 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
 
     public void EndResource(NodeId node, int resource) => GetMachine(node).Agents.CrashResource(resource);
 
+    /// <summary>
+    /// Gives an operator's command. A leave goes once to the node that is to leave. Any other command is repeated until
+    /// it is done. <paramref name="subject"/> is the index of a group or a resource, depending on the action.
+    /// </summary>
     public void SendCommand(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
     {
+        // A scenario's reload stands for a setting that has changed outside the cluster file.
         if (action == OperatorAction.Reload) world.Truth.OnParameterChanged(subject);
         if (action == OperatorAction.Leave)
         {
@@ -144,6 +149,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
             return;
         }
 
+        // An enable or a disable is not sent for a group that the cluster file has removed.
         if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, _appliedFiles.RemovedGroup == subject))
         {
             var command =
@@ -160,6 +166,11 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
 
     public void Upgrade(NodeId node) => GetMachine(node).Program.InstalledLevels = world.Options.UpgradedLevels;
 
+    /// <summary>
+    /// Sends a client's request to a node. If the request asks to fence or stop nodes, that is first recorded, so that
+    /// the checkers accept it. <c>Life</c> is the incarnation to fence; without it, the request only asks for that
+    /// number.
+    /// </summary>
     public void SendRequest(NodeId node, ClientRequest request, Action<ClientAnswer?> onAnswer)
     {
         if (request is FenceNode { Life: not null } fence && world.Configuration.FindNode(fence.Node) is { } target)
@@ -169,13 +180,18 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
         if (request is StopCluster)
             foreach (var each in world.Configuration.AllNodes)
                 world.Truth.CommandRecorder.Record(OperatorAction.Leave, each, subject: 0);
-        // Defer the callback: the answer arrives during a step of the node, which a verb must not disturb.
+        // The request passes through the tracker of attributes, which checks the answer to a write. Defer the callback:
+        // the answer arrives during a step of the node, which a verb must not disturb.
         world.Truth.Prohibitions.Attributes.SendRequest(
             GetMachine(node), request, answer => script.After(delay: 0, () => onAnswer(answer)));
     }
 
     public Action ActAtOtherSites(OtherSiteAction act) => world.Sites?.Perform(act) ?? (() => { });
 
+    /// <summary>
+    /// Starts a copy of the cluster that uses its witness, and one that requests its tickets. Returns the combined
+    /// delegate that switches both off.
+    /// </summary>
     public Action CopyCluster(ClusterCopyKind kind) => SimClusterCopy.Start(world, kind) + world.Sites?.StartCopy();
 
     public int GetIncarnation(NodeId node) => GetMachine(node).IncarnationCount;
@@ -186,6 +202,10 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
 
     public bool IsStoreDamaged(NodeId node) => GetMachine(node).Disk.IsDamaged;
 
+    /// <summary>
+    /// Records an operator's command to fence the target or, if <paramref name="isConfirmation"/>, the statement that
+    /// it is off. Such a statement enters the fencing history only if it is true.
+    /// </summary>
     private void RecordFenceCommand(NodeId target, bool isConfirmation)
     {
         world.Truth.ChangedAspects |= Aspect.Fencing;

@@ -8,8 +8,9 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Simulates the operator who steps in when a run ends with the cluster waiting. The operator knows only the status: it
-/// reads the waits, fulfils the condition of a remedy, and gives that command. The invariant L1 then demands that the
-/// service returns.
+/// reads the waits, fulfils the condition of a remedy, and gives that command. A wait is an entry of the status that
+/// says what the cluster or a resource is waiting for, with the remedies that would end it. The invariant L1 then
+/// demands that the service returns.
 /// </summary>
 /// <param name="grantExemption">
 /// Called with each action of the operator, because some invariants cannot hold after it.
@@ -24,6 +25,8 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     private const int MaxAttempts = 2;
 
     private readonly Dictionary<Advice, int> _attempts = [];
+
+    // The nodes whose disks this operator has already replaced.
     private NodeSet _droppedStores;
     private int _rounds;
 
@@ -32,7 +35,8 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     private ClusterConfiguration Cluster => world.Configuration;
 
     /// <summary>
-    /// The node whose status the operator reads: the coordinator, or else a node of the largest partition.
+    /// The node whose status the operator reads: the coordinator, or else a node of the largest partition, preferably a
+    /// healthy one. Null if no node can answer.
     /// </summary>
     private SimNode? StatusNode => world.Nodes
         .Where(node => node.HasManager && !node.IsFrozen && !Cluster.RemoteNodes.Contains(node.Id))
@@ -48,10 +52,11 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
         if (StatusNode is not { Stack: { } stack } statusNode) return false;
         if (TryDropStores(statusNode)) return true;
         var waits = StatusBuilder.ReadWaits(new HostFacts(stack, statusNode.Date, MachineFacts.Simulated));
-        // The cluster-wide wait comes first, and is often the cause of the others.
         var chosen = waits.Select(ChooseRemedy).OfType<Advice>().Distinct().ToList();
         if (chosen is []) return false;
         _rounds++;
+        // A cluster-wide wait comes first, and is often the cause of the others. So if there is one, this round applies
+        // only the first remedy.
         foreach (var advice in waits[0].Subject == WaitSummary.ClusterSubject ? chosen[..1] : chosen)
         {
             _attempts[advice] = _attempts.GetValueOrDefault(advice) + 1;
@@ -64,9 +69,9 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     }
 
     /// <summary>
-    /// Replaces the disks of nodes that are excluded for their history. No wait ends while such a node is excluded, and
-    /// only a finding reports it. The operator keeps the side whose status was read
-    /// (an-operator-ends-the-dispute-of-two-recoveries).
+    /// Replaces the disks of nodes that are excluded because their history has diverged. No wait ends while such a node
+    /// is excluded, and the status lists no wait for it, only a finding. The operator keeps the side whose status was
+    /// read (see the scenario an-operator-ends-the-dispute-of-two-recoveries).
     /// </summary>
     private bool TryDropStores(SimNode statusNode)
     {
@@ -82,21 +87,30 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     }
 
     /// <summary>
-    /// Chooses a remedy for a wait. Remedies that give up data or votes come last. Ties are broken by a hash of the
-    /// time, so that seeds differ.
+    /// Chooses a remedy for a wait; null if none is left. Remedies that give up data or votes come last, and otherwise
+    /// the least tried comes first. Ties are broken by a hash of the time, so that different seeds choose differently.
     /// </summary>
     private Advice? ChooseRemedy(AdvisedWait wait) => wait.Remedies
         .Where(each => CanApply(each) && _attempts.GetValueOrDefault(each) < MaxAttempts).Index()
-        .OrderBy(each => each.Item is { Kind: AdviceKind.Recover } or { Action: OperatorAction.ForcePromote })
+        .OrderBy(each => GivesUpDataOrVotes(each.Item))
         .ThenBy(each => _attempts.GetValueOrDefault(each.Item))
         .ThenBy(each => StableHash.Mix((ulong)world.Simulation.Now, (ulong)each.Index))
         .Select(each => each.Item).FirstOrDefault();
 
+    private static bool GivesUpDataOrVotes(Advice advice) =>
+        advice is { Kind: AdviceKind.Recover } or { Action: OperatorAction.ForcePromote };
+
+    /// <summary>Whether the node's machine is off, or has booted without its daemon being up.</summary>
+    private bool CanStart(NodeId node) =>
+        (!stage.Facts.IsUp(node) && stage.Injector.HasBooted(node)) || !stage.Facts.HasPower(node);
+
+    /// <summary>
+    /// Whether the simulated operator can carry out the advice. It neither investigates nor grants tickets.
+    /// </summary>
     private bool CanApply(Advice advice) => advice.Kind switch
     {
         AdviceKind.Inquiry or AdviceKind.Grant => false,
-        AdviceKind.Start => FindNodes(advice).Where(node => !stage.Facts.IsUp(node) && stage.Injector.HasBooted(node)
-            || !stage.Facts.HasPower(node)) is { IsEmpty: false },
+        AdviceKind.Start => !FindNodes(advice).Where(node => CanStart(node)).IsEmpty,
         AdviceKind.Order => FindSubjectIndex(advice) >= 0,
         _ => true,
     };
@@ -127,6 +141,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
                 RunVerb(new EditCluster("property set fencing-disarmed=false"));
                 break;
             case AdviceKind.Cancel or AdviceKind.Undo:
+                // A null goal cancels the database's procedure.
                 RunVerb(new DatabaseVerb(
                     Cluster.FindResource(advice.Subject),
                     advice.Kind == AdviceKind.Undo ? new(DatabaseTask.Undo) : null));
@@ -159,6 +174,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
             return;
         }
 
+        // The operator repairs the cause of a failure before clearing it.
         if (advice.Action is OperatorAction.Cleanup or OperatorAction.Refresh)
             foreach (var node in world.Nodes)
                 node.Agents.Faults.Repair(subject);
@@ -176,7 +192,11 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     private NodeSet FindNodes(Advice advice) =>
         Cluster.AllNodes.Where(node => advice.Nodes.Split(',').Contains(Cluster.NameOf(node)));
 
-    /// <summary>The index of the resource or group that the command takes; negative if there is none.</summary>
+    /// <summary>
+    /// The index of the resource or group that the command takes; negative if the cluster has none of that name. A
+    /// command about a node needs no index, and gets 0. For a command about a resource, a group stands for its first
+    /// member.
+    /// </summary>
     private int FindSubjectIndex(Advice advice) => OperatorActionKind.Of(advice.Action).Subject switch
     {
         OperatorSubject.Node => 0,

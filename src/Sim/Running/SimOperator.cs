@@ -9,12 +9,21 @@ namespace Ocf.Sim;
 /// that node dies, freezes or fails to do it. It is repeated until it is done, or superseded by a later command about
 /// the same subject.
 /// </summary>
+/// <remarks>
+/// Each sending of a command is an attempt. An attempt that is stuck on a frozen node may still take effect after a
+/// later command has succeeded elsewhere, and so undo it. The operator therefore gives the later command once more when
+/// all such older attempts have ended.
+/// </remarks>
 internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler script)
 {
     private static readonly long RetryDelay = TimeSpan.FromSeconds(1).Ticks;
 
     private readonly Dictionary<(OperatorAction Kind, int Subject), SubjectCommands> _commandsBySubject = [];
 
+    /// <summary>
+    /// Gives a new command. <paramref name="subject"/> is the index of its group or resource, if it has one. A zero
+    /// <paramref name="lifetime"/> means that its effect does not expire.
+    /// </summary>
     public void Give(OperatorAction action, NodeId node, int subject = 0, TimeSpan lifetime = default)
     {
         var subjectKey = OperatorIntent.GetSettingKey(action, node, subject);
@@ -27,8 +36,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         facts.OperatorIntent.RecordCommand(
             action, node, subject, racesEarlierCommand: subjectCommands.Attempts.Count > 0,
             hasLifetime: lifetime != default);
-        if (OperatorActionKind.Of(action) is { Change: not null, IsSwitchover: false })
-            facts.LostCommands.OnCommandSent(subjectKey);
+        var changesLastingSetting = OperatorActionKind.Of(action) is { Change: not null, IsSwitchover: false };
+        if (changesLastingSetting) facts.LostCommands.OnCommandSent(subjectKey);
         var seconds = (long)Math.Ceiling(lifetime.TotalSeconds);
         var until = seconds == 0 ? 0 : world.Nodes[node.Index].Date + seconds;
         var persistent = new Order(new(action, node, subject) { Until = until, Lifetime = seconds }, subjectCommands);
@@ -40,12 +49,13 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         }
 
         subjectCommands.InForce.Add(persistent);
+        // The oracle treats an enable as pending for as long as the callback returns true.
         if (action is OperatorAction.Enable or OperatorAction.Manage)
             facts.OperatorIntent.RecordEnable(
                 subject, () => persistent.IsInForce && persistent.LastAttempt?.Outcome != OperatorOutcome.Done);
         if (FindReceiver(persistent) is null)
             world.Report(node: null, CommandTimelineEntries.WaitingForQuorum(Describe(persistent)));
-        Give(persistent);
+        SendAttempt(persistent);
     }
 
     /// <summary>
@@ -60,22 +70,23 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
     };
 
     /// <summary>
-    /// Waits for a node that can receive the command, sends it, and then waits for the outcome. It repeats the command
-    /// if that failed, or once older attempts at other nodes have ended.
+    /// Waits for a node that can receive the command, sends it there, and then waits for the outcome.
     /// </summary>
-    private void Give(Order persistent) => script.When(
+    private void SendAttempt(Order persistent) => script.When(
         () => !persistent.IsInForce || FindReceiver(persistent) is not null,
         () =>
         {
             var command = persistent.Command;
             var subjectCommands = persistent.SubjectCommands;
             if (!persistent.IsInForce || FindReceiver(persistent) is not { } receiver) return;
-            // Since the first attempt the resource may have been removed and added again, which enables it.
+            // Since the first attempt the resource may have been removed and added again, which enables it. The oracle
+            // must then learn of the disable again.
             if (command.Action == OperatorAction.Disable && facts.OperatorIntent.ShouldRun(command.Resource))
                 facts.OperatorIntent
                     .RecordCommand(command.Action, command.Node, command.Resource, racesEarlierCommand: true);
             var olderAttempts = subjectCommands.Attempts.FindAll(each => !each.IsFinished && each.Receiver != receiver);
-            // Only the first attempt is a plain move; the operator forces a retry.
+            // With IsMove, the cluster refuses a move unless the group then runs as intended. Only the first attempt
+            // asks for that check; the operator forces a retry.
             var isMove = command.Action == OperatorAction.Move && persistent.LastAttempt is null;
             var attempt = world.Operators.SendCommand(receiver, command with { IsMove = isMove });
             attempt.IsRetry = persistent.LastAttempt is not null;
@@ -83,24 +94,42 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
             subjectCommands.Attempts.Add(attempt);
             // A switchover is never repeated: it applies only to this moment, and leaves no lasting setting to restore.
             if (OperatorActionKind.Of(command.Action).IsSwitchover) return;
+            // An older attempt of the same command cannot undo this one.
             olderAttempts.RemoveAll(each => each.Command == attempt.Command);
             foreach (var each in olderAttempts)
             {
                 attempt.IsAwaited = true;
                 each.IsAwaited = true;
             }
-            script.When(() => !persistent.IsInForce || attempt.IsFinished || !receiver.IsHealthy, () =>
-            {
-                if (!persistent.IsInForce || !ReferenceEquals(persistent.LastAttempt, attempt)) return;
-                if (attempt.Outcome != OperatorOutcome.Done) script.After(RetryDelay, () => Repeat(persistent));
-                // A command that is still pending on another node may take effect later and undo this one.
-                else if (olderAttempts.Count > 0)
-                    script.When(() => olderAttempts.All(each => each.IsFinished), () => Repeat(persistent));
-                else if (subjectCommands.InForce[^1] == persistent)
-                    facts.OperatorIntent.RecordCommand(
-                        command.Action, command.Node, command.Resource, racesEarlierCommand: false, command.Until != 0);
-            });
+            script.When(
+                () => !persistent.IsInForce || attempt.IsFinished || !receiver.IsHealthy,
+                () => OnAttemptEnded(persistent, attempt, olderAttempts));
         });
+
+    /// <summary>
+    /// Repeats the command if the attempt has failed, or once the <paramref name="olderAttempts"/> at other nodes have
+    /// ended. Otherwise, if it is the newest command about its subject, tells the oracle that nothing races it any
+    /// more.
+    /// </summary>
+    private void OnAttemptEnded(Order persistent, SentCommand attempt, List<SentCommand> olderAttempts)
+    {
+        if (!persistent.IsInForce || !ReferenceEquals(persistent.LastAttempt, attempt)) return;
+        var command = persistent.Command;
+        if (attempt.Outcome != OperatorOutcome.Done)
+        {
+            script.After(RetryDelay, () => Repeat(persistent));
+        }
+        else if (olderAttempts.Count > 0)
+        {
+            // A command that is still pending on another node may take effect later and undo this one.
+            script.When(() => olderAttempts.All(each => each.IsFinished), () => Repeat(persistent));
+        }
+        else if (persistent.SubjectCommands.InForce[^1] == persistent)
+        {
+            facts.OperatorIntent.RecordCommand(
+                command.Action, command.Node, command.Resource, racesEarlierCommand: false, command.Until != 0);
+        }
+    }
 
     /// <summary>
     /// Gives a command again. After an <c>unmove</c> the later moves and bans are repeated too, because a late
@@ -109,17 +138,17 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
     private void Repeat(Order persistent)
     {
         var count = persistent.Command.Action == OperatorAction.Unmove ? int.MaxValue : 1;
-        foreach (var each in persistent.SubjectCommands.InForce.SkipWhile(each => each != persistent).Take(count)
-            .ToArray())
-            Give(each);
+        var commandAndLaterOnes = persistent.SubjectCommands.InForce.SkipWhile(each => each != persistent);
+        foreach (var each in commandAndLaterOnes.Take(count).ToArray()) SendAttempt(each);
     }
 
     private string Describe(Order persistent) =>
         CommandTimelineEntries.FormatCommand(persistent.Command, world.Configuration);
 
     /// <summary>
-    /// Chooses the node that receives a command: first the node that the command is about, and another if that one
-    /// lacks quorum.
+    /// Chooses the node that receives a command; null if there is none. A command about a healthy node goes to that
+    /// node, but a retry does so only if the node has quorum. Otherwise it goes to any healthy node with quorum, and
+    /// failing that to the healthy node that it is about after all.
     /// </summary>
     private SimNode? FindReceiver(Order persistent)
     {

@@ -14,7 +14,10 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
 {
     private const string NoAnswer = "the node ended before it answered";
 
+    // The last complete backup, with the cluster file at that time; null before the first.
     private (List<BackupPart> Parts, SimFile File)? _backup;
+
+    // The nodes on which a recovery has been run.
     private NodeSet _recoveredNodes;
 
     public bool HasBackup => _backup is not null;
@@ -32,6 +35,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
                 return;
             }
 
+            // By recovering, the operator vouches that the lost nodes are off.
             foreach (var each in lost) world.Truth.Fencing.RecordOperatorConfirmation(each);
             world.Exemptions.Quorums.OnRecovered(lost);
             world.Truth.ChangedAspects |= Aspect.Fencing;
@@ -40,7 +44,9 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
                 QuorumRecovery.WithoutVotes(running, plan.Voteless), world.FileRegistry.RecipeOf(running),
                 next => applied.AddRecovered(next, running.Agreed.Number));
 
-            // The real command asks the operator for the last epoch only if the survivors cannot estimate it.
+            // The new epoch must exceed that of an earlier recovery on a node that is now lost. The survivors normally
+            // ensure that by computing it from the date. Only if they have no date does the real command ask the
+            // operator for the last epoch. Zero means that none is given.
             var lastEpoch = plan.IsUndated && _recoveredNodes.Overlaps(lost) ? world.Truth.Beliefs.LastEpoch : 0;
             _recoveredNodes += node;
             SendRequest<RecoveryPlan>(
@@ -48,10 +54,15 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
                 result => onDone(result is { Refusal: "" } ? null : result?.Refusal ?? NoAnswer));
         });
 
+    /// <summary>
+    /// Takes a backup from the node. It first makes a read of the newest state, whose answer it ignores, so that the
+    /// node is up to date.
+    /// </summary>
     public void Backup(NodeId node, Action<string?> onDone) => SendRequest<StateTold>(
         node, new ReadState(ClusterEntry.Prefix, IsPrefix: false, IsWatch: false, IsNewest: true, After: 0),
         _ => FetchBackupParts(node, next: 0, parts: [], onDone));
 
+    /// <summary>Writes the last backup, with its cluster file and keys, to the node's disk.</summary>
     public void Restore(NodeId node, Action<string?> onDone)
     {
         Invariant.That(_backup is not null);
@@ -71,6 +82,10 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
         onDone(refusal);
     }
 
+    /// <summary>
+    /// Fetches the remaining parts of a backup, one per request. <paramref name="next"/> is zero in the first request,
+    /// and a response's <c>Next</c> is zero after the last part.
+    /// </summary>
     private void FetchBackupParts(NodeId node, ulong next, List<BackupPart> parts, Action<string?> onDone) =>
         SendRequest<BackupTold>(node, new GetBackup(next), response =>
         {

@@ -22,7 +22,7 @@ internal static class ScenarioExpander
         return scenario with
         {
             Name = name,
-            // A ticket names its sites by the names of their clusters.
+            // A ticket names its sites by the names of their clusters, so a cluster with tickets keeps its name.
             Cluster = scenario.Cluster.ArbitratedTickets is []
                 ? scenario.Cluster with { Name = name }
                 : scenario.Cluster,
@@ -46,9 +46,10 @@ internal static class ScenarioExpander
     /// refers to a step that never ran, or the run's log of actions is truncated.
     /// </summary>
     /// <param name="extraDelay">
-    /// An extra delay, by which each step runs later than the previous one. A step triggered by a condition ran after
-    /// the event that made the condition true, but at the same fixed time it would run before that event. Likewise a
-    /// swarm ends after its last faults are undone, in the same tick. The delay preserves both orders.
+    /// An extra delay that accumulates: the first step runs that much later, the second twice that much, and so on. It
+    /// preserves two orders within one tick. A step triggered by a condition ran after the event that made the
+    /// condition true, but at the same fixed time it would run before that event. Likewise a swarm ends after its last
+    /// faults are undone, in the same tick.
     /// </param>
     public static Scenario? Expand(Scenario focused, RunResult run, Failure failure, TimeSpan extraDelay = default)
     {
@@ -57,11 +58,13 @@ internal static class ScenarioExpander
         var stepIndexById = new SortedDictionary<string, int>(StringComparer.Ordinal);
         foreach (var action in run.Deeds)
         {
+            // One step may have performed several actions. Ids must be unique, so only the first keeps the step's id.
             var id = stepIndexById.ContainsKey(action.Step.Id) ? "" : action.Step.Id;
+            // Fixed times make a wait needless, unless the failure is that the wait timed out.
             if (action.Verb is Wait && failure.Promise != StepsTestbed.Wait) continue;
             // A flap is not delayed, because the exact tick at which it begins decides when the link goes up and down.
-            var trigger =
-                CreateTrigger(action.At + new TimeSpan(action.Verb is Flap ? 0 : extraDelay.Ticks * (steps.Count + 1)));
+            var delayTicks = action.Verb is Flap ? 0 : extraDelay.Ticks * (steps.Count + 1);
+            var trigger = CreateTrigger(action.At + new TimeSpan(delayTicks));
             var duration = action.For is { } span ? SpanDistribution.Fixed(span) : null;
             var step = new Step(steps.Count, id, trigger, Repeat: null, duration, action.Verb, action.Step.Line);
             if (failure.Promise == ResourcesTestbed.Converges && action.Step.Verb is Chaos)
@@ -71,7 +74,8 @@ internal static class ScenarioExpander
             steps.Add(step);
         }
 
-        // The nodes begin with the earlier release only if the file has this verb.
+        // The nodes begin with the earlier release only if the file has an upgrade step. So if the run failed before
+        // its upgrade, add one at the time of the failure.
         if (Upgrade.IsIn(focused) && !steps.Any(step => step.Verb is Upgrade))
             steps.Add(new Step(
                 steps.Count, Id: "", CreateTrigger(failure.At), Repeat: null, For: null, new Upgrade(NodeSelector.All),
@@ -88,8 +92,10 @@ internal static class ScenarioExpander
     }
 
     /// <summary>
-    /// Makes a step of a swarm finish, because L1 is checked only once all steps are done, and a swarm ends without
-    /// waiting for its restarts and lasting faults. A pause cannot outlast its step, so it becomes a kill, which is
+    /// Makes a step that came from a swarm finish within the run. The invariant L1 (everything runs again after the
+    /// last fault) is checked only once all steps are done. A swarm is done without waiting for its restarts and
+    /// lasting faults, but a separate step waits for them. So a restart gets a timeout, and a fault that would outlast
+    /// the run loses its duration and is never undone. A pause cannot outlast its step, so it becomes a kill, which is
     /// equally silent to the peers.
     /// </summary>
     private static Step MakeStepFinish(Step step, TimeSpan limit) => step.Verb switch

@@ -16,9 +16,9 @@ public static class Shrinker
     private const int MaxRounds = 4;
 
     /// <summary>
-    /// How many other seeds are tried for the expanded scenario. Once a swarm is written out step by step, a failure
-    /// that depends on a lost packet recurs only with some seeds. And without explicit steps there is nothing to
-    /// remove.
+    /// How many other seeds are tried for the expanded scenario, which lists the run's actions as explicit steps. A
+    /// failure that depends on a lost packet recurs in that scenario only with some seeds. Finding one is worthwhile,
+    /// because a swarm is a single step, from which no faults can be removed.
     /// </summary>
     private const ulong MaxOtherSeeds = 40;
 
@@ -45,6 +45,7 @@ public static class Shrinker
         if (found is null || Failure.FirstOf(found) is not { } failure) return null;
         var startSeed = seed;
         var failedRun = found;
+        // If a plain run fails in the same way, shrink that one, so that the result needs no search.
         if (search != ShrinkSearch.None
             && FindFailureInDefaultOrder(scenario, seed, options, failure, budget) is { } reproduction)
         {
@@ -54,6 +55,7 @@ public static class Shrinker
         }
         var trials = new CandidateTester(failure, options, budget, search, scenario.ReadWith)
         {
+            // An application may need all of its nodes, and would fail for an unrelated reason with fewer.
             MinNodes = scenario.Testbed.Slices.Any(slice => slice.Programs is not null)
                 ? scenario.Cluster.AllNodes.Count
                 : 0,
@@ -70,6 +72,10 @@ public static class Shrinker
         return BuildResult(trials, scenario, seed, failedRun);
     }
 
+    /// <summary>
+    /// Looks for the same failure without a search: with the given seed first, then with the seeds from 1 upward.
+    /// Returns null if none shows it.
+    /// </summary>
     private static (ulong Seed, RunResult Run)? FindFailureInDefaultOrder(
         Scenario scenario, ulong seed, RunOptions options, Failure failure, ShrinkBudget budget)
     {

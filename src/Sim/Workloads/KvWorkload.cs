@@ -8,6 +8,11 @@ namespace Ocf.Sim;
 /// it was sent, and is answered one latency later. A copy that ends meanwhile never answers, whether or not the request
 /// took effect. The client then waits for its timeout, and never learns the outcome.
 /// </summary>
+/// <remarks>
+/// A copy is one run of the service on one node, from its start to its stop. Each client repeats a cycle of events: its
+/// think time ends, its request arrives at a copy, and the answer arrives back. A request whose node is frozen waits,
+/// and continues when the node thaws, even if its client has timed out meanwhile.
+/// </remarks>
 internal sealed class KvWorkload : IWorldPart, IClientWorkload
 {
     // The codes of this workload's events.
@@ -32,6 +37,8 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
     private readonly List<KvClient> _clients = [];
     private readonly List<KvRequest> _frozenRequests = [];
     private readonly long _endTicks;
+
+    // Counts the requests, so that each has a unique value to write.
     private long _lastValue;
 
     public KvWorkload(World world, Workload workload, bool keepsLatencies)
@@ -52,7 +59,9 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
 
     public string Id => _workload.Id;
 
-    /// <summary>Whether the run no longer needs to wait for this workload.</summary>
+    /// <summary>
+    /// Whether the run no longer needs to wait for this workload. It never waits for one that has no end time.
+    /// </summary>
     public bool IsFinished =>
         _workload.Until is not { } until || _world.Simulation.Now >= (until + _workload.Timeout).Ticks;
 
@@ -67,9 +76,12 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         _service.UpdateCopies();
         for (var i = 0; i < _frozenRequests.Count; i++)
         {
-            if (IsFrozen(_frozenRequests[i])) continue;
-            Schedule(delay: 0, _frozenRequests[i].IsDone ? AnswerArrives : RequestArrives, _frozenRequests[i]);
-            _frozenRequests.RemoveAt(i--);
+            var request = _frozenRequests[i];
+            if (IsFrozen(request)) continue;
+            // A request that was executed before the freeze only needs its answer.
+            Schedule(delay: 0, request.IsDone ? AnswerArrives : RequestArrives, request);
+            _frozenRequests.RemoveAt(i);
+            i--;
         }
     }
 
@@ -107,12 +119,14 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         var now = _world.Simulation.Now;
         if (now >= _endTicks || RecordedHistory.History.Operations.Count >= MaxOperations)
         {
+            // Only the first client reports the limit, so that it is reported once.
             if (now < _endTicks && client == _clients[0])
                 _world.Report(node: null, new Told("workload", $"{Id} has made {MaxOperations} operations and ends"));
             return;
         }
 
-        var request = client.CreateRequest(now, ++_lastValue);
+        _lastValue++;
+        var request = client.CreateRequest(now, _lastValue);
         RecordedHistory.RecordInvocation(request);
         if (_service.ActiveNodes.IsEmpty)
         {
@@ -120,10 +134,14 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
             return;
         }
 
-        var chosen = client.RandomSource.Below(_service.ActiveNodes.Count);
+        // Choose one of the serving nodes at random.
+        var nodesToSkip = client.RandomSource.Below(_service.ActiveNodes.Count);
         foreach (var node in _service.ActiveNodes)
-            if (chosen-- == 0)
-                request.Node = node;
+        {
+            if (nodesToSkip == 0) request.Node = node;
+            nodesToSkip--;
+        }
+
         request.Instance = _service.CopyOn(request.Node);
         Schedule(client.RandomSource.Draw(Latency), RequestArrives, request);
     }
@@ -138,6 +156,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
     private void OnAnswer(KvRequest request)
     {
         if (HandleUnavailableCopy(request)) return;
+        // Here "refused" means that a compare-and-set found another value than it expected.
         if (request.IsRefused) CompleteRequest(request, EntryType.Fail, "another value");
         else CompleteRequest(request, EntryType.Ok);
     }

@@ -9,6 +9,12 @@ namespace Ocf.Sim;
 /// releases it or dies. A writer stores a new value before it lets others in, unless it dies. If a client dies with a
 /// persistent lock, its successor adopts or purges the orphan, and the ledger counts the lock as held in between.
 /// </summary>
+/// <remarks>
+/// A persistent lock outlives its client, and is then called an orphan. This object also plays the successor: after its
+/// simulated death it connects again. The ledger is the checker to which the client reports what it holds. Requests are
+/// numbered calls on one connection: first those for the ancestors (the lockspace and the parent lock), then the one
+/// for the lock. A test such as <c>random.Below(3) == 0</c> is true one time in three.
+/// </remarks>
 internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSource random, LockPlan plan) : ILockClient
 {
     private static readonly LockFlags[] AcquireFlags =
@@ -22,6 +28,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
 
     private bool _willDie = random.Below(plan.IsPersistent ? 2 : 5) == 0;
     private long _conversionsLeft = random.Below(4);
+
+    // The description that the client attaches to its locks, by which its successor purges them.
     private string _clientTag = "";
 
     // The last call that acquired something. Earlier calls acquired its lockspace and parent lock.
@@ -29,8 +37,14 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
 
     // No client is notified when an orphan is lost, so a second lock on the same node detects the loss instead.
     private Sentinel? _sentinel;
+
+    // The mode in which the lock, or its orphan, is held; null until the first grant.
     private LockMode? _mode;
+
+    // The conversion that awaits its answer; null if there is none.
     private Conversion? _conversion;
+
+    // True from the client's death until its successor has adopted the lock.
     private bool _isOrphan;
     private bool _isPurging;
     private bool _isOver;
@@ -40,6 +54,9 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     /// <summary>Whether the current call is for the lockspace or the parent lock, and not the lock itself.</summary>
     private bool IsAcquiringAncestor => (int)_call.Number <= plan.AncestorCount;
 
+    /// <summary>
+    /// Connects and requests the lock. It runs again for the successor of a client that left an orphan.
+    /// </summary>
     public void Begin()
     {
         _call = node.Clients.Connect(this);
@@ -48,7 +65,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
             _sentinel = new Sentinel(this, node);
             _clientTag = $"{workload.NextValue()}";
         }
-        // Wait until the sentinel is granted, because an expiring lease does not affect a request that still waits.
+        // With leases, wait until the sentinel's lock is granted. An expiring lease does not affect a request that
+        // still waits, so until then the sentinel would not notice it.
         if (_sentinel is not null && !_isOrphan && HolderExemptions.HasLeases(workload.World.Configuration))
             _sentinel.OnGranted = Acquire;
         else
@@ -64,6 +82,10 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         else ConvertOrFinish();
     }
 
+    /// <summary>
+    /// Converts the lock while conversions are left, and then dies or releases it. Before a release, a writer converts
+    /// to the null mode, which stores its value.
+    /// </summary>
     private void ConvertOrFinish()
     {
         var converts = _conversionsLeft > 0;
@@ -77,6 +99,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
 
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
+        // Ignore a notification that others want the lock, and the acknowledgement of a cancellation or a release.
         if (_isOver || answer is LockTold { Outcome: LockOutcome.Wanted or LockOutcome.Done }) return;
         workload.World.Truth.ChangedAspects |= Aspect.Operators;
         switch (answer)
@@ -89,6 +112,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
                 OnGranted(response);
                 break;
             case LockTold { Outcome: LockOutcome.Unavailable } when _isPurging:
+                // Try the purge again later.
                 workload.WakeAfterThinkTime(this, random);
                 break;
             case LockTold { Outcome: LockOutcome.NotFound or LockOutcome.Busy or LockOutcome.Mismatch } when _isOrphan:
@@ -98,12 +122,14 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
                 Ledger.Blame($"a sound request for '{plan.Path}' is refused: {response.Why}");
                 break;
             case LockTold { Outcome: not LockOutcome.Lost } response when _conversion is not null:
+                // The conversion has failed, and the client keeps the lock in the mode that the answer names.
                 _conversion = null;
                 _mode = response.Mode;
                 Ledger.Kept(plan.Path, this, node.Id, response.Mode, plan.Range);
                 workload.WakeAfterThinkTime(this, random);
                 break;
             default:
+                // The lock is lost, the request has failed, or the purge is over.
                 End(isClean: false);
                 break;
         }
@@ -119,7 +145,9 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         }
         else if (_isOrphan && (!LockRights.ForMode(_mode ?? LockMode.Null).IsSoleWriter || random.Below(3) == 0))
         {
-            Purge(); // A reader could adopt the orphan of another reader, whose successor would then miss it.
+            // The successor always purges a reader's orphan: if it tried to adopt, it might get the orphan of another
+            // reader, whose own successor would then miss it. A writer's orphan is purged one time in three.
+            Purge();
         }
         else
         {
@@ -129,8 +157,9 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
             var mode = _mode ?? plan.DrawMode(random);
             var timeout = random.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
             if (random.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
+            var parentCall = _call.Number - 1; // Zero if the lock has no ancestor.
             SendToNode(
-                new TakeLock(plan.Name, mode, timeout, _clientTag, Owner: "", (uint)flags, _call.Number - 1, plan.Range)
+                new TakeLock(plan.Name, mode, timeout, _clientTag, Owner: "", (uint)flags, parentCall, plan.Range)
                 {
                     Call = _call, Name = plan.BinaryName == default ? plan.Name : "", BinaryName = plan.BinaryName,
                 });
@@ -140,6 +169,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     private void OnGranted(LockTold response)
     {
         if (_conversion is { Value: { } value }) Ledger.Wrote(plan.Path, value);
+        // An adopted orphan is no new grant, because the ledger has counted the lock as held all along.
         if (_isOrphan) Ledger.Kept(plan.Path, this, node.Id, response.Mode, plan.Range);
         else Ledger.Granted(plan.Path, this, node.Id, response, plan.Range);
         _conversion = null;
@@ -157,8 +187,10 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         var newRights = LockRights.ForMode(mode);
         var isDownConversion = (oldRights & newRights) == newRights;
         var flags = isDownConversion || oldRights.IsSoleWriter ? LockFlags.None : DrawFlag(ConvertFlags);
-        _conversion = new Conversion(
-            oldRights.IsSoleWriter && isDownConversion && plan.Range is null ? workload.NextValue() : null);
+        var storesValue = oldRights.IsSoleWriter && isDownConversion && plan.Range is null;
+        _conversion = new Conversion(storesValue ? workload.NextValue() : null);
+        // Some flags let the lock end up in another mode than the requested one. The ledger is told of both modes, and
+        // until the answer counts only the rights that they share with the old one.
         var fallbackMode = flags switch
         {
             LockFlags.DemoteOnDeadlock => LockMode.Null,
@@ -216,6 +248,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     private TimeSpan DrawTimeout() =>
         random.Below(2) == 0 ? LockPlan.Forever : TimeSpan.FromMilliseconds(random.Between(1, 3000));
 
+    /// <summary>Returns a call on the same connection whose number follows that of the lock's call.</summary>
     private ClientCall CallAfter(ulong offset) => _call with { Number = _call.Number + offset };
 
     /// <summary>Sends an event to the node if it runs. A daemon that has ended no longer knows the client.</summary>
@@ -224,10 +257,14 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         if (node.IsRunning) node.Schedule(delay: 0, NodeInput.Command, number: 0, request);
     }
 
+    /// <summary>A conversion of the lock to another mode that awaits its answer.</summary>
     /// <param name="Value">The new value that the client stores with the lock; null for none.</param>
     private sealed record Conversion(long? Value);
 
-    /// <summary>Ends the client when its node gives up all locks.</summary>
+    /// <summary>
+    /// A second client on the same node, which holds a null lock that conflicts with nothing. It loses that lock only
+    /// when the node gives up all locks, including orphans, and it then ends the main client.
+    /// </summary>
     private sealed class Sentinel : IClient
     {
         private readonly LockClient _client;

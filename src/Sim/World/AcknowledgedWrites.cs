@@ -6,10 +6,18 @@ namespace Ocf.Sim;
 /// <summary>
 /// Tracks the writes that a database has acknowledged to its clients, so that invariant S14 can detect their loss.
 /// </summary>
+/// <remarks>
+/// A position in a log (WAL) is a count of writes. A timeline is the part of the log that one primary has written. Its
+/// system identifier names the database, and changes with a major upgrade. A write is protected if no failover may lose
+/// it, which with synchronous replication is true of all acknowledged writes. This class only reports how many writes
+/// each new primary has kept; the checker of S14 decides whether a loss is a violation.
+/// </remarks>
 internal sealed class AcknowledgedWrites(World world, int resource)
 {
     // The timelines of previous primaries whose lost writes have already been reported.
     private readonly HashSet<SimTimeline> _reportedTimelines = [];
+
+    // By target time of a restore: the log that the restore is to produce.
     private readonly SortedDictionary<long, SimWal> _restoreTargets = [];
 
     // What had been acknowledged before each major upgrade. An upgrade gives the log a new system identifier.
@@ -18,6 +26,8 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     // The log of all acknowledged writes, and the position up to which no failover may lose them.
     private SimWal? _acknowledged;
     private long _protectedEnd;
+
+    // The newest primary, its log when it took over, and whether an operator accepted a loss of data for that.
     private (NodeId Node, SimWal Wal, bool IsForced)? _lastPrimary;
 
     public NodeId? LastPrimary => _lastPrimary?.Node;
@@ -45,12 +55,16 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// Accounts for data that a restore or an upgrade has replaced. A restore gives up the writes after its target
     /// time; an upgrade must lose none.
     /// </summary>
+    /// <param name="node">The node that has made the new data, and is its primary.</param>
+    /// <param name="wal">The log of the new data.</param>
     /// <param name="source">What the new data was made from.</param>
     /// <param name="isLatest">The restore was meant to lose nothing.</param>
     public void OnReplaced(NodeId node, SimWal wal, SimWal source, bool isLatest)
     {
         var isRestore = wal.Timeline.System == source.Timeline.System;
-        _lastPrimary = (node, wal, isRestore && !isLatest);
+        var isLossAccepted = isRestore && !isLatest;
+        _lastPrimary = (node, wal, isLossAccepted);
+        // A restore to the latest state and an upgrade are checked like a promotion: the source must have the writes.
         if (isLatest && _acknowledged is { } all)
             ReportPromotion(all.End, _protectedEnd, source.CommonPrefixLength(all));
         if (!isRestore && _acknowledged is { } before)
@@ -70,13 +84,15 @@ internal sealed class AcknowledgedWrites(World world, int resource)
         if (_lastPrimary is not { } last) return;
         if (wal.Timeline == last.Wal.Timeline)
         {
+            // False while nothing has been acknowledged.
             var isAlreadyRecorded = wal.End <= _acknowledged?.End;
             if (!isAlreadyRecorded) _acknowledged = wal;
             _protectedEnd = Math.Max(_protectedEnd, protectedEnd);
             return;
         }
 
-        // A previous primary may have acknowledged writes that its successor will never have.
+        // The log is that of a previous primary, which still acknowledges writes. Those beyond the point at which its
+        // successor's log branched off are lost. That is reported once per timeline, against the successor.
         var retainedEnd = wal.CommonPrefixLength(last.Wal);
         if (retainedEnd >= wal.End) return;
         var isFirstReport = _reportedTimelines.Add(wal.Timeline);
@@ -90,6 +106,7 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     public void OnPromoted(NodeId node, SimWal wal, bool isForced)
     {
         var isRollback = IsUpgradeUndoRequested && wal.Timeline.System != _acknowledged?.Timeline.System;
+        // Undoing an upgrade gives up the writes since, so only what was acknowledged before the upgrade is owed.
         if (isRollback)
         {
             var index = _beforeUpgrades.FindLastIndex(each => each.Wal.Timeline.System == wal.Timeline.System);
@@ -121,6 +138,10 @@ internal sealed class AcknowledgedWrites(World world, int resource)
         _protectedEnd = Math.Min(_protectedEnd, end);
     }
 
+    /// <summary>
+    /// Tells the checkers that the last primary has the first <paramref name="retainedEnd"/> of the acknowledged
+    /// writes.
+    /// </summary>
     private void ReportPromotion(long acknowledged, long protectedEnd, long retainedEnd)
     {
         if (_lastPrimary is not var (node, _, isForced)) return;

@@ -14,6 +14,8 @@ internal sealed class Beliefs(World world)
     // These arrays are indexed by the node that holds the belief.
     private readonly View?[] _views = new View?[world.Configuration.Nodes.Count];
     private readonly bool[] _quorate = new bool[world.Configuration.Nodes.Count];
+
+    // For a remote node: the view of the member to which it is attached.
     private readonly ViewId[] _attachedViews = new ViewId[world.Configuration.Nodes.Count];
     private readonly int[] _departedIncarnations = new int[world.Configuration.Nodes.Count];
     private readonly NodeSet[] _knownOff = new NodeSet[world.Configuration.Nodes.Count];
@@ -32,7 +34,7 @@ internal sealed class Beliefs(World world)
     /// <summary>The nodes that have announced a detach, and have not reattached.</summary>
     public NodeSet Detached { get; private set; }
 
-    /// <inheritdoc cref="IServiceTruth.NodesKnownUnfenced"/>
+    /// <summary>The nodes whose daemon believes that no fence device keeps it from its storage.</summary>
     public NodeSet SureOfStorage { get; private set; }
 
     /// <summary>The highest epoch in the log of any node.</summary>
@@ -60,6 +62,7 @@ internal sealed class Beliefs(World world)
 
         switch (raised)
         {
+            // The daemon detaches: it ends, and leaves its resources running.
             case ResourcesLeftRunning { Instances: not null }:
                 Detached += node;
                 _departedIncarnations[node.Index] = world.Nodes[node.Index].IncarnationCount;
@@ -73,6 +76,7 @@ internal sealed class Beliefs(World world)
                 _departedIncarnations[node.Index] = world.Nodes[node.Index].IncarnationCount;
                 world.Truth.ChangedAspects |= Aspect.Views;
                 break;
+            // This node has learned that another node has left cleanly.
             case NodeDeparted departed:
                 _departedIncarnations[departed.Node.Index] = world.Nodes[departed.Node.Index].IncarnationCount;
                 world.Truth.ChangedAspects |= Aspect.Views;
@@ -132,6 +136,7 @@ internal sealed class Beliefs(World world)
         foreach (var target in _allPendingFencing - all) _pendingSpans[target.Index].Until = now;
         foreach (var target in all - _allPendingFencing)
         {
+            // Zero if the target has never been pending before.
             var lastPendingAt = _pendingSpans[target.Index].Until;
             var isNewDecision = lastPendingAt == 0 || now - lastPendingAt > world.Configuration.Timing.Token.Ticks;
             if (isNewDecision) _pendingSpans[target.Index].Since = now;

@@ -7,9 +7,16 @@ namespace Ocf.Sim;
 /// Checks the notifications that the instances of one clone with <c>notify</c> receive about each other (RA API 1.1).
 /// An instance must be notified before and after each change, and of each lost instance before another takes its place.
 /// </summary>
+/// <remarks>
+/// For each planned start, stop, promotion or demotion, the other instances (the peers) get a pre-notification, then
+/// the action runs, and then they get a post-notification. A notification's subjects are the nodes on which the action
+/// runs. Notifications are owed only within one view, because a new view may have another coordinator.
+/// </remarks>
 internal sealed class CloneNotificationChecker(World world, int resource)
 {
     private readonly Dictionary<(NodeId Node, string Id), PeerNews> _lastNotifications = [];
+
+    // By node.
     private readonly Instance[] _instances = [.. world.Configuration.Nodes.Select(_ => new Instance())];
 
     /// <summary>
@@ -22,7 +29,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     public void OnNotified(NodeId node, string id, PeerNews notification)
     {
         _lastNotifications[(node, id)] = notification;
-        // A node that ends an instance by itself notifies only that one.
+        // A node that stops or demotes an instance without the coordinator notifies only that instance. Such an action
+        // belongs to no planned transition, and says nothing about what the coordinator owes.
         var isLocalStop =
             notification is { IsBefore: true, Transition: null } && notification.Subjects == NodeSet.Of(node)
             && notification.Action is AgentAction.Stop or AgentAction.Demote;
@@ -37,7 +45,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         }
         else if (!instance.AwaitedPostNotifications.IsEmpty && instance.AwaitedInView == GetViewId(node))
         {
-            // A failed instance is notified only of its own demotion or stop.
+            // The next change is announced while a post-notification is still owed, so that one was missed. The
+            // exception is a failed instance, which is notified only of its own demotion or stop.
             var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.Incarnation);
             var isOwnStop =
                 notification.Action is AgentAction.Stop or AgentAction.Demote && notification.Subjects.Contains(node);
@@ -56,14 +65,16 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     {
         if (action == AgentAction.Start) _instances[node.Index] = new Instance();
         _instances[node.Index].PendingChangeView = GetViewId(node);
-        // A node also demotes and stops instances by itself when it has lost contact with the others.
+        // These need no pre-notification of the peers, because a node also demotes and stops instances by itself when
+        // it has lost contact with the others.
         if (action is AgentAction.Stop or AgentAction.Demote) return;
         foreach (var peer in FindHealthyPeers(node))
         {
             var instance = _instances[peer.Index];
             var wasNotified = instance.PreNotification is { } notification && notification.Action == action
                 && notification.Subjects.Contains(node);
-            // A new primary may replace one that is off, so that loss need not have been notified yet.
+            // Before a promotion, the peer must have been notified of each lost instance. The exception is an instance
+            // that was lost on the very node that now promotes.
             var missesLoss = action == AgentAction.Promote && !(instance.UnnotifiedLosses - node).IsEmpty;
             if (missesLoss || !wasNotified) MissedCount++;
         }
@@ -74,7 +85,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     {
         var startView = _instances[node.Index].PendingChangeView;
         _instances[node.Index].PendingChangeView = null;
-        // An action that an earlier coordinator requested may have ended before the current one read the state.
+        // If the view has changed during the action, an earlier coordinator requested it. The current one may have read
+        // the state only after the action ended, and then owes no post-notification.
         if (startView != GetViewId(node)) return;
         foreach (var peer in FindHealthyPeers(node))
         {
@@ -94,9 +106,13 @@ internal sealed class CloneNotificationChecker(World world, int resource)
             _instances[peer.Index].UnnotifiedLosses += node;
     }
 
+    /// <summary>Returns the id of the node's view as one number; zero if it has no view.</summary>
     private ulong GetViewId(NodeId node) => world.Truth.Beliefs.ViewOf(node)?.Id.Packed ?? 0;
 
-    /// <summary>Returns the other healthy instances, as far as this node's coordinator can know of them.</summary>
+    /// <summary>
+    /// Returns the other instances that the coordinator must notify: they are active in the same view, have not failed,
+    /// are in no action of their own, and have already had a notification since their daemon started.
+    /// </summary>
     private NodeSet FindHealthyPeers(NodeId node)
     {
         var peers = NodeSet.Empty;

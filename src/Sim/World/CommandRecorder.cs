@@ -5,7 +5,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>Records the operators' commands and configuration edits in the <see cref="CommandHistory"/>.</summary>
+/// <summary>
+/// Records the operators' commands and configuration edits in the <see cref="CommandHistory"/>. The checkers consult
+/// that history to tell a stop or a move that an operator has caused from one that the cluster made without reason.
+/// </summary>
 internal sealed class CommandRecorder(World world)
 {
     /// <summary>The incarnations that operators wanted fenced.</summary>
@@ -14,7 +17,10 @@ internal sealed class CommandRecorder(World world)
     /// <summary>The groups that an operator has ever unmanaged.</summary>
     public HashSet<int> Unmanaged { get; } = [];
 
-    /// <summary>The history, after the settling periods have been advanced to the current time.</summary>
+    /// <summary>
+    /// The history. Reading this property first brings the settling periods, the times that the cluster is given to
+    /// react to a change, up to the current time.
+    /// </summary>
     private CommandHistory History
     {
         get
@@ -26,7 +32,7 @@ internal sealed class CommandRecorder(World world)
 
     private NodeSet AllNodes => world.Configuration.AllNodes;
 
-    /// <inheritdoc cref="CommandHistory.GetNodesToVacate"/>
+    /// <summary>Returns the nodes that commands may make the group leave.</summary>
     public NodeSet ExcludedNodesOf(int group) => History.GetNodesToVacate(group);
 
     /// <summary>Records that the node's disk is full, until the next change of that disk.</summary>
@@ -34,7 +40,10 @@ internal sealed class CommandRecorder(World world)
 
     public void OnDiskChanged(NodeId node) => History.OnDiskSpaceChanged(node, isFull: false);
 
-    /// <summary>Records that the cluster file replaces a group's preference for a node.</summary>
+    /// <summary>
+    /// Records that the cluster file replaces a group's preference for a node; null means no preference. A preference
+    /// gives the group a reason to leave all other nodes.
+    /// </summary>
     public void RecordPreferenceChange((int Group, NodeId Node)? previous, (int Group, NodeId Node)? next)
     {
         if (previous == next) return;
@@ -42,7 +51,7 @@ internal sealed class CommandRecorder(World world)
         {
             History.OnPreference(group, NodeSet.Empty);
 
-            // The preference may have been all that admitted the group to its node.
+            // The preference may have been all that allowed the group on its node, so the group may now stop there.
             History.OnEdited(group, NodeSet.Of(node));
         }
 
@@ -61,8 +70,7 @@ internal sealed class CommandRecorder(World world)
             var mayMove = next.Properties.StopAllResources
                 || PlacementInfluences.GetFactors(current, oldGroup) != PlacementInfluences.GetFactors(next, newGroup)
                 || DifferInPlacement(oldGroup, newGroup) || DifferInRoles(oldGroup, newGroup);
-            var isEdited = mayMove
-                || !oldGroup.Members.Zip(newGroup.Members, RunningCopyTracker.HaveEqualSettings).All(isEqual => isEqual)
+            var isEdited = mayMove || DifferInSettings(oldGroup, newGroup)
                 || !ConstraintsOn(oldGroup, current).SequenceEqual(ConstraintsOn(newGroup, next));
             if (isEdited) History.OnEdited(oldGroup.Index, AllNodes);
         }
@@ -76,12 +84,16 @@ internal sealed class CommandRecorder(World world)
         world.Truth.DryRuns.OnDisturbed();
         var cluster = world.Configuration;
         var subjectKind = OperatorActionKind.Of(action).Subject;
+        // The history is kept by group, so a command about a resource counts for the resource's group.
         if (subjectKind == OperatorSubject.Resource) subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
         if (action == OperatorAction.Unmanage) Unmanaged.Add(subject);
         if (subjectKind == OperatorSubject.Node)
             History.OnNodeCommand(action, node, world.Nodes[node.Index].IncarnationCount);
         else History.OnGroupCommand(action, subject, node, AllNodes, until);
     }
+
+    private static bool DifferInSettings(ResourceGroup first, ResourceGroup second) =>
+        !first.Members.Zip(second.Members, RunningCopyTracker.HaveEqualSettings).All(isEqual => isEqual);
 
     private static bool DifferInPlacement(ResourceGroup first, ResourceGroup second) =>
         first.Stickiness != second.Stickiness || !first.Scores.SequenceEqual(second.Scores)
@@ -90,6 +102,7 @@ internal sealed class CommandRecorder(World world)
     private static bool DifferInRoles(ResourceGroup first, ResourceGroup second) =>
         first.StaysUnpromoted != second.StaysUnpromoted || first.CriticalMemberCount != second.CriticalMemberCount;
 
+    /// <summary>Returns the ids of the constraints that affect the group.</summary>
     private static IEnumerable<string> ConstraintsOn(ResourceGroup group, ClusterConfiguration file) =>
     [
         .. from each in file.Locations where each.Resources.Any(@group.Has) select each.Id,

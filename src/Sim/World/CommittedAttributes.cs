@@ -13,6 +13,8 @@ namespace Ocf.Sim;
 internal sealed class CommittedAttributes(World world)
 {
     private readonly OrderedDictionary<AttributeName, CommittedWrite> _writes = [];
+
+    // By node and attribute: the value of the last write that a client has sent to that node.
     private readonly Dictionary<(NodeId, AttributeName), string?> _lastRequestedValues = [];
 
     public void RecordWrite(AttributeName name, string? value, Commit commit) =>
@@ -30,6 +32,7 @@ internal sealed class CommittedAttributes(World world)
     /// </summary>
     public Prohibition? FindBan(Rule rule, NodeId node)
     {
+        // Only a rule with a fixed score of minus infinity, which applies to running at all, is a ban.
         if (rule is not { Score: Score.MinusInfinity, ScoreAttribute: null, Role: Role.Unknown or Role.Started })
             return null;
         var cluster = world.Configuration;
@@ -38,12 +41,15 @@ internal sealed class CommittedAttributes(World world)
             && conditions.Any(each => (each as AttributeCondition)?.Attribute == name.Name)).ToList();
         var values =
             namesInRule.Select(name => new AttributeValue(name, ValueOf(name))).Where(each => each.Value is not null);
-        if (new PlacementRuleEvaluator(cluster, [.. values], nowUnixSeconds: null).Evaluate(rule, node) != true)
-            return null;
+        // The result is null if the rule cannot be decided, which is no ban either.
+        var isMatch = new PlacementRuleEvaluator(cluster, [.. values], nowUnixSeconds: null).Evaluate(rule, node);
+        if (isMatch != true) return null;
+        // The ban dates from the newest write that it depends on, or from the beginning if there is none.
         var lastCommit = namesInRule.Select(name => _writes[name].Commit).DefaultIfEmpty().MaxBy(commit => commit.Time);
         return new Prohibition("a rule on attributes bans it there", IsTicket: false, lastCommit.View, lastCommit.Time)
         {
             IsDiscardedByOperator = namesInRule.Exists(IsGivenUp),
+            // A boot has cleared one of the transient attributes, which the log may not show yet.
             FollowsFromBoot = namesInRule.Exists(name => ValueOf(name) != _writes[name].Value),
         };
     }
@@ -63,17 +69,22 @@ internal sealed class CommittedAttributes(World world)
     }
 
     /// <summary>
-    /// Checks L3: a node must not confirm a write from a local copy that lacks what was committed before its view. A
-    /// later write that the node accepted while this one waited may replace it
-    /// (a-write-that-a-later-one-replaces-is-confirmed-with-it).
+    /// Checks the invariant L3 for a write that a node has confirmed. The node might confirm it without a commit,
+    /// because its local copy already has the value. That is wrong if the copy is outdated: an earlier view has
+    /// committed another value. Each early return below is a case in which the confirmation is correct or exempt.
     /// </summary>
     private void OnConfirmed(NodeId node, SetAttribute write, long requestedAt)
     {
         if (write.Delay > TimeSpan.Zero || !_writes.TryGetValue(write.Name, out var lastWrite)) return;
-        if (lastWrite.Commit.Time >= requestedAt || ValueOf(write.Name) == write.Value) return;
+        var isCommittedSinceRequest = lastWrite.Commit.Time >= requestedAt;
+        if (isCommittedSinceRequest || ValueOf(write.Name) == write.Value) return;
+        // A later write that the node accepted while this one waited may replace it (see the scenario
+        // a-write-that-a-later-one-replaces-is-confirmed-with-it).
         if (ValueOf(write.Name) == _lastRequestedValues[(node, write.Name)]) return;
         if (world.Configuration.RemoteNodes.Contains(node)) return; // A remote node has no views.
-        if (world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(lastWrite.Commit.View) <= 0) return;
+        // The node need not know a commit of its own view or a later one. False if the node has no view.
+        var mayNotKnowCommit = world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(lastWrite.Commit.View) <= 0;
+        if (mayNotKnowCommit) return;
         if (ReplicatedStateLostExemption.Excuses(world.Facts, OperatorsTestbed.Answered.Id)) return;
         if (SurvivorGivenUpExemption.Excuses(world.Facts, IsGivenUp(write.Name), OperatorsTestbed.Answered.Id)) return;
         world.ReportWrongAnswer(
@@ -87,6 +98,10 @@ internal sealed class CommittedAttributes(World world)
     private string? ValueOf(AttributeName name) =>
         _writes[name].PowerGeneration == PowerGenerationOf(name) ? _writes[name].Value : null;
 
+    /// <summary>
+    /// For a transient attribute, returns how often its machine has been powered on or off. Otherwise returns zero, so
+    /// that the attribute never expires.
+    /// </summary>
     private int PowerGenerationOf(AttributeName name) =>
         name.Scope == AttributeName.Transient && world.Configuration.FindNode(name.Owner) is { } owner
             ? world.Nodes[owner.Index].PowerGeneration

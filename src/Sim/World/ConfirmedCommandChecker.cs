@@ -11,13 +11,21 @@ namespace Ocf.Sim;
 /// disabled resource, or start one on a node that is in standby, locked or banned, until an operator asks for the
 /// opposite.
 /// </summary>
+/// <remarks>
+/// A command counts as in force only if nothing can have undone it. It is put in <c>_unopposed</c> when it is sent,
+/// unless an opposite command is still pending, and moves to <c>_inForce</c> when it is answered "done". Sending an
+/// opposite command removes it from both lists at once.
+/// </remarks>
 internal sealed class ConfirmedCommandChecker(World world)
 {
     // The confirmed commands, each with the view of its answer and the last commit before that.
     private readonly List<(OperatorCommand Command, ViewId View, Commit Commit)> _inForce = [];
 
-    // Commands that no command given so far can undo, and undoing commands that may still take effect.
+    // The unanswered commands that no command given so far can undo.
     private readonly List<SentCommand> _unopposed = [];
+
+    // The commands that undo others, such as an enable. One may still take effect until it is answered "done" or
+    // "refused".
     private readonly List<SentCommand> _pendingUndos = [];
 
     public void OnCommandSent(SentCommand sent)
@@ -26,8 +34,10 @@ internal sealed class ConfirmedCommandChecker(World world)
         _pendingUndos.RemoveAll(each => each.Outcome is OperatorOutcome.Done or OperatorOutcome.Refused);
         _inForce.RemoveAll(each => Undoes(command, each.Command));
         _unopposed.RemoveAll(each => Undoes(command, each.Command));
-        // A command with a lifetime can undo a decision too, because it replaces a lasting one and then expires.
-        var mayUndo = command.Until != 0 || OperatorActionKind.Of(command.Action).Undoes != command.Action;
+        // An action that undoes no other action has itself as 'Undoes'. A command with a lifetime can undo one too: a
+        // temporary ban replaces a lasting one, and then expires.
+        var hasLifetime = command.Until != 0;
+        var mayUndo = hasLifetime || OperatorActionKind.Of(command.Action).Undoes != command.Action;
         if (mayUndo) _pendingUndos.Add(sent);
         else if (!_pendingUndos.Exists(each => Undoes(each.Command, command))) _unopposed.Add(sent);
     }
@@ -86,11 +96,20 @@ internal sealed class ConfirmedCommandChecker(World world)
         }
     }
 
-    private bool TargetsDeletedSubject(OperatorCommand command, ClusterConfiguration file) =>
-        (command.Subject is { } id
-            && file.FindGroupWith(
-                ResourceAliases.FindCurrentId(file, ResourceAliases.GetOriginalId(id, world.Configuration))) < 0)
-        || (command.Action != OperatorAction.Disable && !file.AllNodes.Contains(command.Node));
+    /// <summary>
+    /// Whether the file lacks the command's resource or group, under all its ids, or the command's node.
+    /// </summary>
+    private bool TargetsDeletedSubject(OperatorCommand command, ClusterConfiguration file)
+    {
+        if (command.Subject is { } id)
+        {
+            var idInFile = ResourceAliases.FindCurrentId(file, ResourceAliases.GetOriginalId(id, world.Configuration));
+            if (file.FindGroupWith(idInFile) < 0) return true;
+        }
+
+        // A disable is about no particular node.
+        return command.Action != OperatorAction.Disable && !file.AllNodes.Contains(command.Node);
+    }
 
     private static bool Undoes(OperatorCommand later, OperatorCommand earlier) => (later.Action, earlier.Action) switch
     {
@@ -102,7 +121,10 @@ internal sealed class ConfirmedCommandChecker(World world)
         _ => false,
     };
 
-    /// <summary>Whether a partition can act without a member that knows the command.</summary>
+    /// <summary>
+    /// Whether an exemption applies, because a partition may be acting in which no member knows the command.
+    /// <paramref name="commit"/> is the last commit before the command was confirmed.
+    /// </summary>
     private bool IsExempt(ClusterConfiguration cluster, Commit commit)
     {
         var invariant = OperatorsTestbed.Answered.Id;
@@ -118,7 +140,8 @@ internal sealed class ConfirmedCommandChecker(World world)
     /// Whether the node may be in an earlier view. That is always true of a remote node, which has no view and may get
     /// an action from any coordinator.
     /// </summary>
-    private bool MayBeInEarlierView(NodeId node, ViewId view) => !(ViewOf(node)?.CompareTo(view) >= 0);
+    private bool MayBeInEarlierView(NodeId node, ViewId view) =>
+        ViewOf(node) is not { } currentView || currentView.CompareTo(view) < 0;
 
     private ViewId? ViewOf(NodeId node) => world.Truth.Beliefs.ViewOf(node)?.Id;
 }

@@ -7,10 +7,13 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Measures coverage: maps each event in the simulated world to the <see cref="Probe"/> that it reaches, and counts it.
+/// Here a probe is a named situation that the tests should reach, except in <c>ProbeFoundRunning</c> and
+/// <c>ProbeFoundStopped</c>, which are about a resource's probe.
 /// </summary>
 internal sealed class CoverageCounter(World world)
 {
-    // By fencing target: the device and the requester of the last attempt.
+    // By fencing target: the device and the requester of the last attempt. The requester is null before the first
+    // attempt, and once a device has reported the target off.
     private readonly int[] _lastDevice = new int[world.Configuration.Nodes.Count];
     private readonly NodeId?[] _lastRequester = new NodeId?[world.Configuration.Nodes.Count];
 
@@ -20,6 +23,7 @@ internal sealed class CoverageCounter(World world)
     {
         if (previous?.Id == view.Id)
         {
+            // The view is the same, so only its quorum has changed: it was gained after the installation, or lost.
             Coverage.Count(isQuorate ? QuorumProbes.Later : QuorumProbes.Lost);
             return;
         }
@@ -33,14 +37,18 @@ internal sealed class CoverageCounter(World world)
 
     public void OnKnownOffChanged(NodeSet previous, NodeSet current, NodeSet inView)
     {
-        if (!(current - previous).IsEmpty) Coverage.Count(FencingProbes.KnownOff);
-        if (!(previous - current - inView).IsEmpty) Coverage.Count(FencingProbes.KnownOffVoid);
+        var newlyKnownOff = current - previous;
+        if (!newlyKnownOff.IsEmpty) Coverage.Count(FencingProbes.KnownOff);
+        // A node normally ceases to be known off by rejoining the view. Count the cases in which it has not rejoined.
+        var noLongerKnownOff = previous - current - inView;
+        if (!noLongerKnownOff.IsEmpty) Coverage.Count(FencingProbes.KnownOffVoid);
     }
 
     public void OnFenceRequested(NodeId requester, NodeId target, int device)
     {
         Coverage.Count(FencingProbes.Asked);
-        if (_lastRequester[requester.Index] == target) Coverage.Count(FencingProbes.ByTarget);
+        var haveAskedForEachOther = _lastRequester[requester.Index] == target;
+        if (haveAskedForEachOther) Coverage.Count(FencingProbes.ByTarget);
         if (_lastRequester[target.Index] is { } lastRequester && !world.Truth.Fencing.IsConfirmed(target))
         {
             Coverage.Count(FencingProbes.AskedAgain);
@@ -72,6 +80,11 @@ internal sealed class CoverageCounter(World world)
         }
     }
 
+    /// <summary>
+    /// Counts the end of an agent's action, and reports a success to the ground truth. <paramref name="isExpected"/>
+    /// means that the result is no failure, and <paramref name="isActive"/> that the exit code says that the resource
+    /// runs.
+    /// </summary>
     public void OnActionEnded(NodeId node, AgentCall call, AgentOutcome outcome, bool isExpected, bool isActive)
     {
         if (isExpected) world.Truth.OnActionSucceeded(call, node);
@@ -91,6 +104,8 @@ internal sealed class CoverageCounter(World world)
             (AgentAction.Promote, _, true) => AgentProbes.Promoted,
             (AgentAction.Demote, _, true) => AgentProbes.Demoted,
             (AgentAction.Promote or AgentAction.Demote, _, false) => AgentProbes.RoleChangeFailed,
+            // Only monitors are left. A successful recurring monitor is not counted; one without an interval is a
+            // probe.
             (_, true, _) => AgentProbes.MonitorTimedOut,
             (_, _, false) => AgentProbes.MonitorFailed,
             _ when call.Interval > TimeSpan.Zero => null,

@@ -11,6 +11,12 @@ namespace Ocf.Sim;
 /// coordinator between two events, so it does not affect the run. Any other disturbance before the verdict cancels the
 /// comparison.
 /// </summary>
+/// <remarks>
+/// A comparison begins when a command is sent to a quiet cluster. If the command ends no daemon, its answer concludes
+/// the comparison. Otherwise the actual state is compared with the prediction after each change, until the result has
+/// stayed the same for <see cref="PersistenceTicks"/>. Stopping an instance that the dry run left untouched is a
+/// difference at once. A disturbance is a fault, a failure, an edit or another request.
+/// </remarks>
 internal sealed class DryRunChecker(World world) : IChecker
 {
     /// <summary>How long the cluster must have been undisturbed before a command.</summary>
@@ -29,6 +35,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     private long _lastDisturbanceAt;
     private long _previousDisturbanceAt;
     private int _disturbancesAtLastInstant;
+
+    // The first violation; null if there is none.
     private string? _violation;
 
     public Aspect Judges => Aspect.All & ~Aspect.Raised;
@@ -45,19 +53,18 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// </summary>
     public bool IsClusterQuiet()
     {
-        var since =
-            _lastDisturbanceAt == Now && _disturbancesAtLastInstant == 1 ? _previousDisturbanceAt : _lastDisturbanceAt;
-        if (Now - since < QuietPeriodTicks || Coordinator is not { } coordinator) return false;
+        var isLastDisturbanceTheCommand = _lastDisturbanceAt == Now && _disturbancesAtLastInstant == 1;
+        var quietSince = isLastDisturbanceTheCommand ? _previousDisturbanceAt : _lastDisturbanceAt;
+        if (Now - quietSince < QuietPeriodTicks || Coordinator is not { } coordinator) return false;
+        // The coordinator must be stable, with no command that will expire. The situation is the input of its planning.
         if (ManagerOf(coordinator)
             is not { IsStable: true, Decisions.Lifetimes: [], Overview.CurrentSituation: { } situation }) return false;
         var isAnyNodeLeaving = !(situation.Leaving | _nodesWaitingForClients).IsEmpty;
         if (isAnyNodeLeaving || MayMoveByTimer(situation)) return false;
         // A member gets no resources while a request to fence it is open, and no dry run knows when that ends.
-        return Enumerable.Range(0, world.FenceDevices.Count)
-            .All(i => world.FenceDevices[i] is { IsHealthy: true, IsBusy: false })
-            && world.Nodes.All(node => node.IsRunning
-                ? situation.Members.Contains(node.Id) && IsHealthy(node) && IsStateKnownToCoordinator(node, situation)
-                : !situation.Members.Contains(node.Id) && !node.IsBooting);
+        var areFenceDevicesIdle = Enumerable.Range(0, world.FenceDevices.Count)
+            .All(i => world.FenceDevices[i] is { IsHealthy: true, IsBusy: false });
+        return areFenceDevicesIdle && world.Nodes.All(node => IsNodeSettled(node, situation));
     }
 
     /// <summary>
@@ -74,6 +81,7 @@ internal sealed class DryRunChecker(World world) : IChecker
             Host = new HostFacts(stack, coordinator.Date, MachineFacts.Simulated),
         };
         var answer = request.Answer(stack.Context.Configuration).Cast<Previewed>().ToArray();
+        // A move without IsMove is forced, so the cluster will not refuse it for the dry run's objection.
         if (command is { Action: OperatorAction.Move, IsMove: false }) answer[0] = answer[0] with { Objection = "" };
         if (!isQuiet || answer[0].Outcome != OperatorOutcome.Done) return;
         var predicted = new PredictedState(world, answer);
@@ -101,7 +109,7 @@ internal sealed class DryRunChecker(World world) : IChecker
 
     /// <summary>
     /// Tracks the nodes that wait for their clients before leaving. Such a leave is a command in progress, although the
-    /// coordinator does not know of it yet (a-leave-that-waits-for-clients-outlasts-a-later-command).
+    /// coordinator does not know of it yet (see the scenario a-leave-that-waits-for-clients-outlasts-a-later-command).
     /// </summary>
     public void OnLeave(NodeId node, bool asksClients) =>
         _nodesWaitingForClients = asksClients ? _nodesWaitingForClients + node : _nodesWaitingForClients - node;
@@ -109,9 +117,12 @@ internal sealed class DryRunChecker(World world) : IChecker
     public void OnDaemonChanged(NodeId node, bool isRunning)
     {
         _nodesWaitingForClients -= node;
+        // During a comparison, the end of a daemon and a predicted restart are not disturbances: they may be effects of
+        // the command.
         if (_comparison is null || (isRunning && !_comparison.Predicted.RestartingNodes.Contains(node))) OnDisturbed();
     }
 
+    /// <summary>Records a disturbance, which cancels a comparison that has not yet settled.</summary>
     public void OnDisturbed()
     {
         ConcludeIfSettled();
@@ -125,10 +136,15 @@ internal sealed class DryRunChecker(World world) : IChecker
         _disturbancesAtLastInstant++;
     }
 
+    /// <summary>
+    /// Updates the difference for a command that has been answered. Returns the first violation, or null.
+    /// </summary>
     public string? Look()
     {
         ConcludeIfSettled();
         if (_comparison is not { Sent.IsFinished: true } comparison) return _violation;
+        // While an agent acts, the state is in transit: nothing is compared, and the wait for a lasting result
+        // restarts.
         var isBusy = world.Nodes.Any(node => node.Agents.IsRunningNonMonitorAction);
         var difference = isBusy ? null : comparison.Predicted.DescribeDifference();
         if (isBusy || difference != comparison.Difference)
@@ -140,6 +156,9 @@ internal sealed class DryRunChecker(World world) : IChecker
         return _violation;
     }
 
+    /// <summary>
+    /// Returns what the cluster must still do to match the dry run, or else the first violation, or null.
+    /// </summary>
     public string? Missing()
     {
         ConcludeIfSettled();
@@ -150,11 +169,19 @@ internal sealed class DryRunChecker(World world) : IChecker
         node.HasManager ? node.Stack?.Of<IManager>() as ResourceManager : null;
 
     /// <summary>
-    /// Whether resources may move by themselves: at a date, or when a failure or the avoidance of a node expires.
+    /// Whether resources may move by themselves: a rule depends on the date, a node is avoided for a while because it
+    /// was fenced often (<c>Unsteady</c>), or a failure will expire.
     /// </summary>
     private static bool MayMoveByTimer(Situation situation) => situation.Date != 0 || !situation.Unsteady.IsEmpty
         || situation.Configuration.Resources.Any(
             each => each.FailureTimeout > TimeSpan.Zero && !situation.Table.FailedOn(each.Index).IsEmpty);
+
+    /// <summary>
+    /// Whether the node is either a healthy member whose state the coordinator knows, or down and not about to return.
+    /// </summary>
+    private bool IsNodeSettled(SimNode node, Situation situation) => node.IsRunning
+        ? situation.Members.Contains(node.Id) && IsHealthy(node) && IsStateKnownToCoordinator(node, situation)
+        : !situation.Members.Contains(node.Id) && !node.IsBooting;
 
     private bool IsHealthy(SimNode node) =>
         node is { IsHealthy: true, IsImpaired: false, Agents.IsRunningNonMonitorAction: false }
@@ -182,7 +209,8 @@ internal sealed class DryRunChecker(World world) : IChecker
         || world.Truth.Replication(resource)?.Servers[node.Id.Index] is { IsBroken: true } or { HasChangedData: true };
 
     /// <summary>
-    /// Whether a copy of the database is catching up, and so may become eligible for promotion by itself.
+    /// Whether a copy of the database is catching up, and so may become eligible for promotion by itself. That is so if
+    /// there is a primary, and some other active copy does not stream from it yet.
     /// </summary>
     private bool IsCatchingUp(int resource) => world.Truth.Replication(resource) is { } replication
         && world.Truth.Promotion(resource).ActiveOn is { IsEmpty: false } primary
@@ -231,8 +259,12 @@ internal sealed class DryRunChecker(World world) : IChecker
 
     private sealed record Comparison(SentCommand Sent, PredictedState Predicted, string InputFingerprint)
     {
+        /// <summary>
+        /// How the actual state last differed from the prediction; null if it did not, or was in transit.
+        /// </summary>
         public string? Difference { get; set; }
 
+        /// <summary>When <see cref="Difference"/> last changed, or an agent was last seen acting.</summary>
         public long ChangedAt { get; set; }
     }
 }

@@ -9,6 +9,11 @@ namespace Ocf.Sim;
 /// run, what is active where, and what the power switches did. The world writes it, checkers and claims read it, and no
 /// node ever sees it.
 /// </summary>
+/// <remarks>
+/// A resource is identified by its index in the scenario's original cluster. Its promoted role is tracked like a second
+/// resource, which starts at a promotion and stops at a demotion. A resource is present on a node if it runs there, and
+/// active if it also reaches its storage. Lists named <c>Newly…</c> hold what has happened since the checkers last ran.
+/// </remarks>
 internal sealed class GroundTruth
 {
     private readonly World _world;
@@ -17,7 +22,11 @@ internal sealed class GroundTruth
     private readonly ResourceTruth[] _resources;
     private readonly ResourceTruth[] _promotions;
     private readonly CloneNotificationChecker?[] _notifications;
+
+    // The nodes whose instance was started before a setting outside the cluster file changed.
     private readonly NodeSet[] _outdated;
+
+    // The two models of replicated data: one for the agent ocf:heartbeat:pgsql, and one for Ocf's own PostgreSQL agent.
     private readonly SimDatabase?[] _databases;
     private readonly SimReplication?[] _replications;
 
@@ -53,6 +62,7 @@ internal sealed class GroundTruth
     /// <summary>The state of each machine, by node index.</summary>
     public MachineTruth[] Machines { get; }
 
+    /// <summary>The parameters with which each resource actually runs.</summary>
     public RunningCopyTracker Copies { get; }
 
     public Beliefs Beliefs { get; }
@@ -86,11 +96,15 @@ internal sealed class GroundTruth
             var copies = _world.Exemptions.Copies;
             var cluster = _world.Configuration;
             if (quorums.WasFoundedAgain || quorums.HasLostWriteQuorum(cluster)) return true;
+            // With quorum rules such as a witness, the check above is complete. The counting below is for plain
+            // majorities, two-node clusters and recoveries.
             if (quorums is { HasQuorumRules: true, WasRecovered: false }
                 && !_world.Files.Exists(file => file.Quorum.TwoNode))
                 return false;
 
-            // A commit is on a majority, or on a node that was alone. A recovery gives up the other disks.
+            // A commit is stored on a majority, or only on a node that had quorum alone. So it is lost if the disk of
+            // such a node was replaced, or the disks of a majority. A recovery gives up the disks of the lost nodes, so
+            // after one it is enough that half of the disks were replaced.
             return copies.Replaced.Overlaps(copies.HadQuorumAlone)
                 || (quorums.WasRecovered && copies.Replaced.Count * 2 >= cluster.MemberNodes.Count)
                 || _world.Files.Exists(file => VoteMajority.IsHeldBy(copies.Replaced, file));
@@ -113,6 +127,9 @@ internal sealed class GroundTruth
     /// <summary>Null unless the resource has Ocf's own agent for PostgreSQL.</summary>
     public SimReplication? Replication(int resource) => _replications[resource];
 
+    /// <summary>
+    /// The process that manages the node's copy of a PostgreSQL database; null for any other kind of resource.
+    /// </summary>
     public SimKeeper? Keeper(int resource, NodeId node) => _replications[resource]?.Keepers[node.Index];
 
     public void OnDataChanged(int resource) => MarkChanged(resource);
@@ -128,6 +145,9 @@ internal sealed class GroundTruth
         Faults.OnFault(_world.Simulation.Now);
     }
 
+    /// <summary>
+    /// Counts the instances that run with old settings, from outside the cluster file or from inside it.
+    /// </summary>
     public int CountOutdated(int resource) => ((_outdated[resource] & _resources[resource].ActiveOn)
         | Copies.OutdatedOn(_world.Configuration.Resources[resource])).Count;
 
@@ -144,14 +164,25 @@ internal sealed class GroundTruth
 
     public int MissedNotifications(int resource) => _notifications[resource]?.MissedCount ?? 0;
 
+    /// <summary>
+    /// Whether the resource runs on the node. Unlike <c>ActiveOn</c>, this is true even without storage.
+    /// </summary>
     public bool IsActive(int resource, NodeId node) => _resources[resource].PresentOn.Contains(node);
 
+    /// <summary>
+    /// Returns when the machine lost its power, its daemon, its responsiveness or a connection; null if it has them
+    /// all.
+    /// </summary>
     public TimeSpan? TroubledSince(NodeId node)
     {
         var since = Machines[node.Index].TroubledSince;
         return since >= 0 ? new TimeSpan(since) : null;
     }
 
+    /// <summary>
+    /// Whether the node is or recently was frozen, so that it may tell its clients too late that they have lost what
+    /// they hold.
+    /// </summary>
     public bool MayRevokeLate(NodeId node) =>
         HolderExemptions.IsFrozenNode(_world.Configuration, _world.Simulation.Now - Machines[node.Index].ImpairedUntil);
 
@@ -232,6 +263,7 @@ internal sealed class GroundTruth
     /// <inheritdoc cref="ITruth.ChangedResources"/>
     public List<int> ChangedResources { get; } = [];
 
+    /// <summary>Records that an agent begins an action on the node.</summary>
     public void OnActionBegins(AgentCall call, NodeId node)
     {
         if (CanBlockPlan(call))
@@ -246,9 +278,20 @@ internal sealed class GroundTruth
         var changesState = isStop || call.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Demote;
         if (!changesState) return;
 
+        RecordStateChangeBegins(call, node, isStop);
+    }
+
+    /// <summary>
+    /// Records the beginning of an action that changes where the resource runs or is promoted. For
+    /// <paramref name="isStop"/>, the outgoing half of a live migration counts as a stop.
+    /// </summary>
+    private void RecordStateChangeBegins(AgentCall call, NodeId node, bool isStop)
+    {
         MarkChanged(call.Resource);
+        // Only a clone with notifications can have an unannounced action.
         var isUnannounced = _notifications[call.Resource]?.WasAnnounced(node, call) == false;
         NewlyBegunActions.Add(Prohibitions.RecordActionStart(node, call) with { IsUnannounced = isUnannounced });
+        // BeginEnding is for an action that ends the instance or its role, which a live migration does not.
         if (call.Action == AgentAction.Stop) _resources[call.Resource].BeginEnding(node);
         if (call.Action == AgentAction.Demote)
         {
@@ -268,6 +311,7 @@ internal sealed class GroundTruth
         else _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
         if (call.Action.ChangesInstance()) _notifications[call.Resource]?.OnActionEnded(node);
         if (call.Action != AgentAction.Monitor) return;
+        // If a stop had begun on this node, the successful monitor shows that it has not ended the resource.
         var isEndCancelled = _resources[call.Resource].CancelEnding(node);
         if (isEndCancelled) MarkChanged(call.Resource);
     }
@@ -275,6 +319,7 @@ internal sealed class GroundTruth
     public void OnStarted(int resource, NodeId node)
     {
         if (IsActive(resource, node)) return;
+        // A start reads the current settings, just as a reload does.
         OnReloaded(resource, node);
         var owner = _resources[resource].Owner;
         _resources[resource].Started(node, _world.Simulation.Now);

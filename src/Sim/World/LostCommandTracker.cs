@@ -6,11 +6,14 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Finds operator decisions that are in force again because the command that revoked them was lost with all disks that
-/// had it. L1 treats a decision as in doubt only if such a loss came after the last command on its subject, and a
-/// coordinator actually holds the decision.
+/// had it. A decision is a lasting setting, such as a disable or a standby. For example, an operator disables a group
+/// and enables it again, and then a restore brings back the disable. The invariant L1 (everything runs that can)
+/// accepts such a decision only if a loss came after the last command on its subject, and a coordinator actually holds
+/// it.
 /// </summary>
 internal sealed class LostCommandTracker(World world)
 {
+    // By setting: the value of LossCount when the last command about that setting was sent.
     private readonly Dictionary<(OperatorAction Kind, int Subject), int> _lossCountAtLastCommand = [];
 
     /// <summary>The recoveries, restores and new disks so far.</summary>
@@ -23,12 +26,14 @@ internal sealed class LostCommandTracker(World world)
     public void OnCommandSent((OperatorAction Kind, int Subject) setting) =>
         _lossCountAtLastCommand[setting] = LossCount;
 
+    /// <summary>Whether a disable or an unmanage of the group is in force again.</summary>
     public bool IsGroupHeldDown(int group) =>
         IsInForceAgain(
             OperatorAction.Disable, node: default, group, state => OverrideOf(group, state).IsWanted == false)
         || IsInForceAgain(
             OperatorAction.Unmanage, node: default, group, state => OverrideOf(group, state).IsManaged == false);
 
+    /// <summary>Whether a standby, a maintenance or a lock of the node is in force again.</summary>
     public bool IsNodeHeldEmpty(NodeId node) =>
         IsInForceAgain(OperatorAction.Standby, node, group: 0, state => state.Standby.Contains(node))
         || IsInForceAgain(OperatorAction.Maintenance, node, group: 0, state => state.Maintenance.Contains(node))
@@ -40,13 +45,16 @@ internal sealed class LostCommandTracker(World world)
         return IsInForceAgain(OperatorAction.Ban, node, group, state => OverrideOf(group, state).Banned.Contains(node));
     }
 
+    /// <summary>Returns what operators have set for the group. A property is null if they have not set it.</summary>
     private GroupOverride OverrideOf(int group, OperatorState state) =>
         state.WordOn(ResourceAliases.FindCurrentGroupId(world.Files[^1], world.Configuration.Groups[group].Id));
 
-    private bool IsInForceAgain(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> hasDecision) =>
-        _lossCountAtLastCommand.TryGetValue(
-            OperatorIntent.GetSettingKey(action, node, group), out var lossCountAtCommand)
-        && lossCountAtCommand < LossCount && MayHaveLostCommits
-        && world.Nodes.Any(each =>
+    private bool IsInForceAgain(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> hasDecision)
+    {
+        var setting = OperatorIntent.GetSettingKey(action, node, group);
+        if (!_lossCountAtLastCommand.TryGetValue(setting, out var lossCountAtCommand)) return false;
+        var mayHaveLostCommand = lossCountAtCommand < LossCount && MayHaveLostCommits;
+        return mayHaveLostCommand && world.Nodes.Any(each =>
             each.Stack?.Of<IManager>() is { IsCoordinator: true } coordinator && hasDecision(coordinator.Decisions));
+    }
 }

@@ -22,6 +22,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
     public ConfirmedCommandChecker ConfirmedCommands { get; } = new(world);
 
+    /// <summary>Whether any operator has sent a command in this run.</summary>
     public bool HasSentAny { get; set; }
 
     /// <summary>Describes the first answer that was missing or unrequested; null if there was none.</summary>
@@ -39,6 +40,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         world.Exemptions.Commands.OnDraining(nodes & NodesToRemove);
     }
 
+    /// <summary>Records that a node is told to leave for its removal, which an operator must have asked for.</summary>
     public void OnRemovalLeave(NodeId node)
     {
         if (NodesToRemove.Contains(node)) world.Truth.CommandRecorder.Record(OperatorAction.Leave, node, subject: 0);
@@ -48,11 +50,19 @@ internal sealed class OperatorClients(World world) : IWorldPart
     public SentCommand SendCommand(SimNode receiver, OperatorAction action, NodeId node, int subject) =>
         SendCommand(receiver, new OperatorCommand(action, node, subject));
 
+    /// <summary>
+    /// Sends a command to a node, and tells the checkers of it. In <paramref name="requested"/>, the resource or group
+    /// is an index in the scenario's cluster.
+    /// </summary>
     public SentCommand SendCommand(SimNode receiver, OperatorCommand requested)
     {
         var (action, node, subject) = requested;
+        // Only in a quiet cluster can the command's effect be compared with its dry run.
         var isQuiet = _pendingCommands.Values.All(each => each.IsLost) && world.Truth.DryRuns.IsClusterQuiet();
         var file = receiver.Program.File;
+        // Translate the index to the id in the receiver's file, where the group may have been renamed. If a primitive
+        // has joined a new group there, a disable or an enable still names the primitive; other commands name the
+        // group.
         var id = OperatorActionKind.Of(action).Subject switch
         {
             OperatorSubject.Node => null,
@@ -61,7 +71,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
                 ResourceAliases.FindCurrentId(file, world.Configuration.Groups[subject].Id),
             _ => ResourceAliases.FindCurrentGroupId(file, world.Configuration.Groups[subject].Id),
         };
-        // A node leaves as if its service manager had stopped it.
+        // A move checks that the group then runs as intended (IsMove) only in a quiet cluster, and is otherwise forced.
+        // A leave is always forced, as if the node's service manager had stopped it.
         var command = requested with
         {
             Subject = id,
@@ -107,10 +118,12 @@ internal sealed class OperatorClients(World world) : IWorldPart
         }
         else if (sent.Deadline is not { } deadline)
         {
+            // The node was frozen when the command was sent, so the deadline has not started yet.
             StartDeadline(sent);
         }
         else if (!receiver.IsHealthy || receiver.Now.Ticks < deadline)
         {
+            // The node is unhealthy or its clock is slow, so it is not overdue yet.
             sent.WasImpaired = true;
             ScheduleDeadlineCheck(sent, GraceTicks);
         }
@@ -199,6 +212,7 @@ internal sealed record SentCommand(OperatorCommand Command, SimNode Receiver, in
 
     public bool IsFinished => IsLost || Outcome is not null;
 
+    /// <summary>Whether the operator has sent the same command before.</summary>
     public bool IsRetry { get; set; }
 
     /// <summary>Whether the operator's next action waits for this answer.</summary>

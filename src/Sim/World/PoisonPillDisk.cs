@@ -9,6 +9,11 @@ namespace Ocf.Sim;
 /// MODEL: a read returns the content from when it began. A write takes effect when it ends, even if its node has timed
 /// out or lost its power and never learns of that.
 /// </summary>
+/// <remarks>
+/// Each node has a slot on the disk. Its daemon registers its incarnation there as the reader, and then polls the slot
+/// for a pill. With the fault <c>Unshared</c>, a node sees an empty disk of its own instead of the shared one. With
+/// <c>Lie</c>, the disk reports success, but neither stores nor shows a pill.
+/// </remarks>
 internal sealed class PoisonPillDisk(World world, int device, RandomSource random) : IWorldPart
 {
     /// <summary>
@@ -31,7 +36,10 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     /// <summary>The nodes that have ever tried to read the disk.</summary>
     public NodeSet Readers { get; private set; }
 
-    /// <summary>The last incarnation of the target that has registered on the disk of the requester.</summary>
+    /// <summary>
+    /// Returns the last incarnation of the call's target that has registered, on the disk that the requester sees under
+    /// the fault. A null fault means the shared disk.
+    /// </summary>
     public ulong GetRegisteredReader(FenceSession session, DeviceFaultKind? faultKind) =>
         GetOrAddSlot(session, faultKind).Reader;
 
@@ -54,8 +62,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         var slot = GetOrAddSlot(session, faultKind);
         var isDelayed = faultKind is DeviceFaultKind.Slow or DeviceFaultKind.Late;
         var latency = random.Draw(isDelayed ? fault?.Duration ?? DefaultLatency : DefaultLatency);
-        _pendingRequests.Add(
-            (session, world.Simulation.Now + latency, faultKind == DeviceFaultKind.Hang ? fault : null));
+        var hangingFault = faultKind == DeviceFaultKind.Hang ? fault : null;
+        _pendingRequests.Add((session, world.Simulation.Now + latency, hangingFault));
         var reply = new PowerReply(call.Id, PowerOutcome.On, Reason: "");
         if (call.Action == PowerAction.ReadSentence)
         {
@@ -63,11 +71,14 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
             if (call.Life > 0 && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang))
                 slot.Reader = call.Life;
 
-            // A restarted daemon registers only after a read has shown it the disk of its last incarnation.
+            // A restarted daemon first reads without registering, and registers only after that read has shown it the
+            // disk of its last incarnation. So such a read says nothing about UnregisteredNodes, unless it has a fault.
             if (call.Life > 0 || faultKind is not null)
-                UnregisteredNodes = GetRegisteredReader(session, faultKind: null) == session.Requester.Incarnation
-                    ? UnregisteredNodes - call.Target
-                    : UnregisteredNodes + call.Target;
+            {
+                var isRegistered = GetRegisteredReader(session, faultKind: null) == session.Requester.Incarnation;
+                UnregisteredNodes = isRegistered ? UnregisteredNodes - call.Target : UnregisteredNodes + call.Target;
+            }
+
             reply = reply with { Life = faultKind == DeviceFaultKind.Lie ? 0 : slot.Pill, Reader = slot.Reader };
         }
         else
@@ -102,6 +113,10 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         world.Report(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));
     }
 
+    /// <summary>
+    /// Forgets the node's requests that have ended or belong to an earlier incarnation, and counts its remaining ones.
+    /// <paramref name="fault"/> is the fault in force now.
+    /// </summary>
     private int PruneAndCountPending(SimNode node, DeviceFault? fault)
     {
         _pendingRequests.RemoveAll(each =>

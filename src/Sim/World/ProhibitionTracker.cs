@@ -12,6 +12,12 @@ namespace Ocf.Sim;
 /// Tracks the committed tickets, bans and disables, independently of any node's local copy, so that checkers can tell
 /// whether an action is forbidden. A log entry counts from the moment the first node applies it.
 /// </summary>
+/// <remarks>
+/// The class has two inputs. <see cref="OnRaised"/> follows the replicated log, and records the prohibitions in it.
+/// <see cref="OnSent"/> and <see cref="OnReceived"/> follow the coordinators' requests for actions.
+/// <see cref="RecordActionStart"/> combines both when an agent begins an action. A decision is an operator's lasting
+/// setting, such as a ban. The term of a log entry is the id of the view in which it was written.
+/// </remarks>
 internal sealed class ProhibitionTracker(World world)
 {
     private const string GroupKeyPrefix = ClusterEntry.Decisions + "group/";
@@ -25,12 +31,18 @@ internal sealed class ProhibitionTracker(World world)
     // The newest request that each node has received to activate or deactivate a resource, and all requests sent.
     private readonly Dictionary<(NodeId Node, string Resource, bool Activates), ActionRequest> _receivedRequests = [];
     private readonly Dictionary<(ViewId View, long Id, NodeId To), ActionRequest> _sentRequests = [];
+
+    // The bans on promoting a group on some nodes, each with the attribute that stores it.
     private readonly List<(AttributeName Name, ResourceGroup Group, NodeSet Nodes, Commit Commit)> _promotionBans = [];
     private readonly HashSet<ulong> _seenTerms = [];
+
+    // The changes of the log entry that a node is applying, until the node raises that entry's position.
     private IReadOnlyList<ClusterEntry> _pendingEntries = [];
+
+    // The nodes that are in standby or locked according to the log.
     private NodeSet _committedStandby;
 
-    // The term of the last commit, if its node was alone.
+    // The term of the last commit if its node was alone in its view, and otherwise null.
     private ulong? _loneTerm;
 
     /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
@@ -67,22 +79,29 @@ internal sealed class ProhibitionTracker(World world)
     /// </summary>
     public void OnRaised(NodeId node, Event raised)
     {
+        // IsWhole marks a complete list instead of the changes of one entry.
         if (raised is ClusterEntriesChanged { IsWhole: false } changed
             && !world.Configuration.RemoteNodes.Contains(node)) _pendingEntries = changed.Entries;
         if (raised is not StateApplied { At: var at }) return;
-        // A second recovery may continue below the positions of a first one that its survivor does not know of
-        // (a-second-recovery-commits-attributes-at-lower-positions).
         var isNewTerm = _seenTerms.Add(at.Term);
         var opensView = isNewTerm && at.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
-        // A lone node applies an entry before it is persisted, and sends nothing until it is. After a crash, a later
-        // term continues without that entry (a-takeover-that-a-crash-undoes-commits-nothing).
-        var undoesLoneEntry = at.Term > _loneTerm && at.Position <= LastCommit.At.Position;
+        // Normally an entry is new only if its position is beyond the last commit. Otherwise this node is just applying
+        // what another node applied before. There are two exceptions.
+        var isBeyondLastCommit = at.Position > LastCommit.At.Position;
+
+        // First, a node that is alone applies an entry before it is persisted, and sends nothing until it is. After a
+        // crash, a later term continues without that entry, and so reuses its position (see the scenario
+        // a-takeover-that-a-crash-undoes-commits-nothing).
+        var undoesLoneEntry = _loneTerm is { } loneTerm && at.Term > loneTerm && !isBeyondLastCommit;
         if (undoesLoneEntry) AbandonedCommits.OnUndone(at.Position);
+
+        // Second, the survivor of a second recovery may not know of the first one, and then continues below its
+        // positions (see the scenario a-second-recovery-commits-attributes-at-lower-positions).
         var mayFork = opensView && world.Exemptions.Quorums.RecoveryCount > 1;
-        if (at.Position > LastCommit.At.Position || undoesLoneEntry || mayFork)
+        if (isBeyondLastCommit || undoesLoneEntry || mayFork)
         {
-            if (at.Position > LastCommit.At.Position + 1 || (mayFork && at.Position <= LastCommit.At.Position))
-                AbandonedCommits.OnGap(at.Position);
+            var skipsPositions = at.Position > LastCommit.At.Position + 1;
+            if (skipsPositions || (mayFork && !isBeyondLastCommit)) AbandonedCommits.OnGap(at.Position);
             LastCommit = new Commit(at, world.Simulation.Now);
             for (var i = 0; i < _pendingEntries.Count; i++) ApplyEntry(_pendingEntries[i], LastCommit);
             _loneTerm = world.Truth.Beliefs.ViewOf(node)?.Nodes.Count == 1 ? at.Term : null;
@@ -91,6 +110,7 @@ internal sealed class ProhibitionTracker(World world)
         _pendingEntries = [];
     }
 
+    /// <summary>Records a coordinator's request for an action, with what it believed when it first sent it.</summary>
     public void OnSent(NodeId from, NodeId to, RunAction request)
     {
         world.Truth.Demotions.OnSent(to, request);
@@ -106,6 +126,7 @@ internal sealed class ProhibitionTracker(World world)
     {
         OnSent(from, to, request); // A request from the coordinator to itself does not pass through the network.
         var key = (to, request.Resource, Activates(request.Action));
+        // Token is the request's fencing token, so a delayed older request does not replace a newer one.
         if (IsChecked(request.Action) && request.Token > _receivedRequests.GetValueOrDefault(key).Token)
             _receivedRequests[key] = _sentRequests[(request.View, request.ActionId, to)];
     }
@@ -118,7 +139,8 @@ internal sealed class ProhibitionTracker(World world)
     {
         var key = (node, call.Definition.Id, Activates(call.Action));
         var request = _receivedRequests.GetValueOrDefault(key);
-        // A node also stops resources by itself, so a request accounts for only one action.
+        // A node also stops and demotes resources by itself, so a request for that accounts for only one action. Erase
+        // the request but keep its token, so that a duplicate of it is not recorded again.
         if (!Activates(call.Action)) _receivedRequests[key] = new ActionRequest { Token = request.Token };
         var targetNode = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
         var mayBeForbidden = Activates(call.Action) && (AreInUse || world.Configuration.Locations.Count > 0);
@@ -146,10 +168,12 @@ internal sealed class ProhibitionTracker(World world)
         foreach (var ticket in cluster.Tickets)
         {
             var isCovered = ticket.Resource == group.Id || ticket.Resource == id;
+            // A ticket that arbiters lease is not granted through the log, so it is not checked here.
             if (!isCovered || cluster.FindArbitratedTicket(ticket.Ticket) is not null) continue;
             var isKnownToCoordinator = request.Configuration?.Tickets.Any(known => known.Id == ticket.Id) == true;
             var coversAction = ticket.Role != Role.Promoted || call.Action == AgentAction.Promote;
-            // A ticket that was never granted counts as revoked from the beginning.
+            // A ticket that was never granted has no entry. It gets the default commit, which means revoked from the
+            // beginning, whereas null means granted.
             var revocation = _ticketRevocations.GetValueOrDefault(ticket.Ticket, default(Commit));
             if (isKnownToCoordinator && coversAction && revocation is { } revoked)
                 yield return CreateProhibition($"the ticket {ticket.Ticket} is not granted", isTicket: true, revoked);
@@ -168,10 +192,14 @@ internal sealed class ProhibitionTracker(World world)
             if (call.Action == AgentAction.Promote && banned.Id == group.Id && nodes.Contains(targetNode))
                 yield return CreateProhibition("its promotion is banned there", isTicket: false, commit);
         foreach (var location in request.Configuration?.Locations ?? [])
-        foreach (var rule in location.Rules)
-            if (location.Role is Role.Unknown or Role.Started && location.Resources.Contains(group.Id)
-                && Attributes.FindBan(rule, targetNode) is { } byRule)
-                yield return byRule;
+        {
+            foreach (var rule in location.Rules)
+            {
+                var coversStart =
+                    location.Role is Role.Unknown or Role.Started && location.Resources.Contains(group.Id);
+                if (coversStart && Attributes.FindBan(rule, targetNode) is { } byRule) yield return byRule;
+            }
+        }
     }
 
     private Prohibition CreateProhibition(string reason, bool isTicket, Commit commit) =>
@@ -180,6 +208,8 @@ internal sealed class ProhibitionTracker(World world)
     private void ApplyEntry(ClusterEntry entry, Commit commit)
     {
         if (AttributeName.Of(entry.Key) is { } attribute) Attributes.RecordWrite(attribute, entry.Value, commit);
+        // The entry "head" has the operators' decisions about nodes. Tickets and promotion bans are stored as
+        // attributes.
         if (entry.Key == ClusterEntry.Decisions + "head")
             _committedStandby = Decode(entry.Value).Emptied;
         else if (entry.Key.StartsWith(GroupKeyPrefix, StringComparison.Ordinal))
@@ -200,6 +230,9 @@ internal sealed class ProhibitionTracker(World world)
         AreInUse = true;
     }
 
+    /// <summary>
+    /// Decodes the operators' decisions in a log entry. A null value is a deleted entry, which has none.
+    /// </summary>
     private static OperatorState Decode(string? value)
     {
         var reader = new WireReader(Convert.FromBase64String(value ?? ""));
@@ -210,7 +243,8 @@ internal sealed class ProhibitionTracker(World world)
     {
         var state = Decode(value);
         var groupOverride = state.WordOn(group);
-        SetDecision(node: null, groupOverride.IsWanted == false, until: 0);
+        var isDisabled = groupOverride.IsWanted == false; // IsWanted is null if no operator has set it.
+        SetDecision(node: null, isDisabled, until: 0);
         foreach (var node in world.Configuration.AllNodes)
             SetDecision(node, groupOverride.Banned.Contains(node),
                 state.Lifetimes.FirstOrDefault(each => each.Banned == node).Until);

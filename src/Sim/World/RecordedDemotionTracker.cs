@@ -10,6 +10,11 @@ namespace Ocf.Sim;
 /// Tracks the demotions of agents with <c>primary-until-stopped</c>. Such a demotion is only recorded: the instance
 /// keeps serving as a primary, while its agent reports it as unpromoted.
 /// </summary>
+/// <remarks>
+/// Only a stop really ends the primary role of such an instance. So if a coordinator promotes another instance without
+/// having requested that stop, there are two primaries. That is the fault of the agent, if the coordinator meant to
+/// keep the old primary as a replica. This class puts the nodes for which that is so into <c>SwitchedOver</c>.
+/// </remarks>
 internal sealed class RecordedDemotionTracker(World world)
 {
     // The first request to stop an instance since its demotion.
@@ -18,7 +23,7 @@ internal sealed class RecordedDemotionTracker(World world)
     // The last request to demote an instance, if its notification announced that a stop follows.
     private readonly Dictionary<(NodeId Node, string Resource), (ViewId View, long At)> _announcedStops = [];
 
-    // The instances that were demoted under a committed standby, and the view of their node then.
+    // For each demoted instance: its node's view at the demotion if the node was in a committed standby, and else null.
     private readonly Dictionary<(NodeId Node, int Resource), ViewId?> _demotedInStandby = [];
 
     public void RecordDemotion(int resource, NodeId node)
@@ -31,6 +36,7 @@ internal sealed class RecordedDemotionTracker(World world)
         world.Report(node, new Told("agent", $"records the demotion of {id}, which serves on as a primary"));
     }
 
+    /// <summary>Follows a coordinator's requests to demote and to stop instances.</summary>
     public void OnSent(NodeId to, RunAction request)
     {
         var instance = (to, ResourceAliases.GetOriginalId(request.Resource, world.Configuration));
@@ -41,8 +47,9 @@ internal sealed class RecordedDemotionTracker(World world)
         if (request.Action != AgentAction.Stop) return;
         _stopRequests.TryAdd(instance, sent);
 
-        // With notifications, the stop is requested in a separate round. It was planned all along if the demotion
-        // announced it, and no fault, command or view change came in between.
+        // With notifications, the stop is requested in a separate round, possibly after the new promotion has begun. It
+        // was planned all along if the demotion announced it, and no fault, command or view change came in between. The
+        // coordinator then never meant to keep the instance as a replica.
         var wasAnnounced = _announcedStops.Remove(instance, out var demotion);
         var wasPlanned = wasAnnounced && demotion.View == request.View && world.Truth.LastFaultAt < demotion.At;
         if (!wasPlanned) return;
@@ -58,6 +65,7 @@ internal sealed class RecordedDemotionTracker(World world)
         foreach (var node in role.DemotedOnRecord - promotion.Node)
         {
             if (WasStopRequired(node, promotion)) continue;
+            // promotion.Order is the coordinator's request for the promotion.
             var wasStopRequested = _stopRequests.TryGetValue((node, id), out var stop)
                 && stop.View == promotion.Order.View && stop.At <= promotion.Order.At;
             if (!wasStopRequested) role.SwitchedOver += node;
@@ -65,14 +73,21 @@ internal sealed class RecordedDemotionTracker(World world)
     }
 
     /// <summary>
-    /// Whether the demoted instance had to be stopped: its node is in standby, and no command, ticket or failure may
-    /// keep another resource from stopping first. Without this check, a coordinator that requests the stop too late
-    /// would excuse its own bug.
+    /// Whether the coordinator had to stop the demoted instance before this promotion. That is so if the instance's
+    /// node has been in standby since the demotion, in the promotion's view, and nothing may hold the stop up. Without
+    /// this check, a coordinator that requests the stop too late would get an exemption for its own bug.
     /// </summary>
     private bool WasStopRequired(NodeId node, StartedAction promotion) =>
         _demotedInStandby.GetValueOrDefault((node, promotion.Resource)) == promotion.Order.View
-        && world.Truth.Prohibitions.Standby.Contains(node) && !world.Exemptions.Commands.MayHaveUnmanagedResources
-        && world.Configuration.Groups.All(each => each.IsLookedAfter)
-        && world.Configuration.Tickets.All(each => each.LossPolicy != "freeze")
-        && !world.Truth.Machines.Any(each => each.HasFailedAction);
+        && world.Truth.Prohibitions.Standby.Contains(node) && !MayStopBeBlocked();
+
+    /// <summary>
+    /// Whether some resource may be unable to stop, and so hold up a stop that must follow its own. It may be unmanaged
+    /// or in maintenance, be frozen by the loss of a ticket, or have failed.
+    /// </summary>
+    private bool MayStopBeBlocked() =>
+        world.Exemptions.Commands.MayHaveUnmanagedResources
+        || !world.Configuration.Groups.All(each => each.IsLookedAfter)
+        || !world.Configuration.Tickets.All(each => each.LossPolicy != "freeze")
+        || world.Truth.Machines.Any(each => each.HasFailedAction);
 }

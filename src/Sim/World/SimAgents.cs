@@ -13,9 +13,16 @@ namespace Ocf.Sim;
 /// daemon may still take effect until the next daemon kills it. A started resource keeps running without the daemon,
 /// and ends when the power is lost. Resources never fail by themselves.
 /// </summary>
+/// <remarks>
+/// An action goes through these steps. <see cref="Ask"/> draws its duration and schedules its end.
+/// <see cref="OnEnded"/> applies its effect and chooses the exit code. <see cref="FinishAction"/> writes the agent's
+/// attributes, and <see cref="SendReply"/> answers the daemon. The promotion of a database has one more step before its
+/// effect. With Ocf's own agent it waits for an election by the keeper, the process that manages the node's copy of the
+/// database. With a <see cref="SimPgsqlAgent"/> it first marks the other copies as outdated.
+/// </remarks>
 internal sealed class SimAgents : IAgentRunner, IWorldPart
 {
-    // The codes of this part's occurrences.
+    // The codes of the events that this class schedules.
     private const int Ended = 0;
     private const int TimedOutCode = 1;
     private const int KeeperAnsweredCode = 2; // The keeper has answered a promotion.
@@ -46,9 +53,17 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private readonly SimNode _node;
     private readonly RandomSource _random;
     private readonly List<AgentRun> _running = [];
+
+    // The value that the agents have last sent for each attribute.
     private readonly Dictionary<AttributeName, string?> _sentAttributes = [];
+
+    // The agents that have outlived their daemon, and may still take effect.
     private readonly List<AgentRun> _orphanedRuns = [];
+
+    // The resources with a failed action since their last successful start.
     private readonly HashSet<int> _failedResources = [];
+
+    // By resource: the process that the daemon watches directly, for a resource that has one. Created on first use.
     private SimResourceProcess?[]? _services;
 
     public SimAgents(World world, SimNode node)
@@ -88,12 +103,14 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     public SimPgsqlAgent? DatabaseAgentOf(int resource) =>
         _world.Truth.Database(resource) is { } data ? new SimPgsqlAgent(_world, _node, resource, data) : null;
 
+    /// <summary>Begins an action. The reply goes to the daemon's <paramref name="component"/>.</summary>
     public void Ask(int component, AgentCall call)
     {
         // The node's file may number the resources differently than the world does.
         var index = _world.IndexOf(call.Definition);
         if (index != call.Resource) call = call with { Definition = call.Definition with { Index = index } };
-        // Former is the definition before a reload. An agent cannot reload parameters that identify its copy.
+        // Former is the definition before a reload. An agent cannot reload the parameters by which it identifies the
+        // running resource, such as an IP address.
         if (call.Former is { } previous && !RunningCopyTracker.AreSameCopy(previous, call.Definition))
         {
             var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: "");
@@ -186,14 +203,24 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         FinishAction(run, AgentOutcome.Broken, exitCode: 0, "ended by signal 9");
     }
 
+    /// <summary>
+    /// Handles the end of the daemon. While the machine has power, each running action that has an effect either takes
+    /// effect now, by a coin flip, or continues as an orphan.
+    /// </summary>
     public void OnDaemonEnded()
     {
         if (_running.Count > 0) _world.CoverageCounter.Coverage.Count(AgentProbes.AgentKilled);
         foreach (var run in _running) run.Keeper?.AbandonPromotion();
         if (_node.HasPower)
+        {
             foreach (var run in _running)
-                if (run.HasEffect && !MaybeApplyEffect(run))
-                    _orphanedRuns.Add(run);
+            {
+                if (!run.HasEffect) continue;
+                var hasTakenEffect = MaybeApplyEffect(run);
+                if (!hasTakenEffect) _orphanedRuns.Add(run);
+            }
+        }
+
         _running.Clear();
         _services = null;
     }
@@ -203,6 +230,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     public void OnPowerLost()
     {
+        // Only a live migration can have an effect that outlasts this machine, on the target node.
         foreach (var run in _running)
             if (run.Migration is not null)
                 MaybeApplyEffect(run);
@@ -213,7 +241,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         _world.Truth.OnPowerLost(_node.Id);
     }
 
-    /// <summary>The agent repeats its writes until they are committed, or until its timeout.</summary>
+    /// <summary>
+    /// Lets the agent write the attributes that mark the other copies as outdated. The action's end is then scheduled
+    /// again: at once if the writes are committed, and otherwise after a pause, which repeats them until the timeout.
+    /// </summary>
     private void PreparePromotion(AgentRun run, SimPgsqlAgent agent)
     {
         _running.Add(run);
@@ -229,7 +260,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     /// <summary>
     /// Schedules the timeout of an action that writes attributes. A stalled disk delays the answer to such a write, and
-    /// only this timeout ends the wait (a-daemon-that-restarts-on-a-stalled-disk-gives-its-ticket-up).
+    /// only this timeout ends the wait (see the scenario a-daemon-that-restarts-on-a-stalled-disk-gives-its-ticket-up).
     /// </summary>
     private void ScheduleWriteTimeout(AgentRun run) => _world.Simulation.Schedule(
         Math.Max(0, run.Deadline - _world.Simulation.Now),
@@ -242,6 +273,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         SendReply(run, AgentOutcome.TimedOut, exitCode: 0, "timed out");
     }
 
+    /// <summary>Asks the keeper for the promotion, and waits for its exit code or the action's timeout.</summary>
     private void AwaitElection(AgentRun run, SimKeeper keeper)
     {
         var timeout = new ScheduledEvent(this, TimedOutCode, _node.IncarnationCount, Number: 0, run);
@@ -278,15 +310,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var isRunning = _world.Truth.Copies.IsRunning(run.Call.Definition, _node.Id);
         if (run.Call.Action == AgentAction.Monitor)
         {
-            var isPromoted = isRunning && ReportsPromoted(run.Call.Resource);
-            var stillServesAsPrimary = _world.Truth.Promotion(run.Call.Resource).DemotedOnRecord.Contains(_node.Id);
-            if (!_world.Truth.IsActive(run.Call.Resource, _node.Id))
-                _world.Truth.OnSeenStopped(run.Call.Resource, _node.Id);
-            else if (isRunning && !isPromoted && !stillServesAsPrimary)
-                _world.Truth.OnSeenUnpromoted(run.Call.Resource, _node.Id);
-            var unpromotedCode = isRunning ? Success : NotRunning;
-            var code = isPromoted ? RunningPromoted : unpromotedCode;
-            FinishAction(run, AgentOutcome.Exited, code, isRunning ? "" : "not running");
+            FinishMonitor(run, isRunning);
             return;
         }
 
@@ -315,6 +339,26 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         ReplySuccessWhenReady(run);
     }
 
+    /// <summary>
+    /// Ends a monitor with the state that the agent finds. <paramref name="isRunning"/> says whether the resource runs
+    /// with the parameters of this call; the agent does not see one that runs with other parameters.
+    /// </summary>
+    private void FinishMonitor(AgentRun run, bool isRunning)
+    {
+        var isPromoted = isRunning && ReportsPromoted(run.Call.Resource);
+        var stillServesAsPrimary = _world.Truth.Promotion(run.Call.Resource).DemotedOnRecord.Contains(_node.Id);
+        if (!_world.Truth.IsActive(run.Call.Resource, _node.Id))
+            _world.Truth.OnSeenStopped(run.Call.Resource, _node.Id);
+        else if (isRunning && !isPromoted && !stillServesAsPrimary)
+            _world.Truth.OnSeenUnpromoted(run.Call.Resource, _node.Id);
+        var unpromotedCode = isRunning ? Success : NotRunning;
+        var code = isPromoted ? RunningPromoted : unpromotedCode;
+        FinishAction(run, AgentOutcome.Exited, code, isRunning ? "" : "not running");
+    }
+
+    /// <summary>
+    /// Finishes the action successfully. The start of a database first polls until its keeper is ready.
+    /// </summary>
     private void ReplySuccessWhenReady(AgentRun run)
     {
         var keeper = run.Call.Action == AgentAction.Start ? _world.Truth.Keeper(run.Call.Resource, _node.Id) : null;
@@ -330,7 +374,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     }
 
     /// <summary>
-    /// Decides at random whether an interrupted action has taken effect, and if so applies the effect.
+    /// Decides at random whether an interrupted action has taken effect. If so, applies the effect and returns true.
     /// </summary>
     private bool MaybeApplyEffect(AgentRun run)
     {
@@ -354,6 +398,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 _world.Truth.Copies.Reload(run.Call.Definition, _node.Id);
                 break;
             case AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Notify:
+                // Only MigrateTo has a Migration. The other two actions change nothing.
                 run.Migration?.Complete();
                 break;
             case AgentAction.Demote when ModelOf(run.Call.Resource).IsPrimaryUntilStopped
@@ -363,6 +408,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             case AgentAction.Demote:
                 _world.Truth.OnDemoted(run.Call.Resource, _node.Id);
                 break;
+            // A stop. A monitor never gets here.
             default:
                 _world.Truth.Copies.Stop(run.Call.Definition, _node.Id);
                 break;
@@ -376,6 +422,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         return ReportsPromoted(resource) ? ScorePromoted : ScoreUnpromoted;
     }
 
+    /// <summary>
+    /// Whether the agent reports the instance as promoted. After a demotion that was only recorded it does not,
+    /// although the instance still serves as a primary.
+    /// </summary>
     private bool ReportsPromoted(int resource)
     {
         var role = _world.Truth.Promotion(resource);
@@ -401,7 +451,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (outcome == AgentOutcome.Exited && resource is { IsPromotable: true, IsDatabase: false })
         {
             var name = AttributeName.PromotionScore(_world.Configuration.NameOf(_node.Id), run.Call.Definition.Id);
-            // PAF's scores outlast a boot.
+            // The scores of pgsqlms, the agent of PostgreSQL Automatic Failover (PAF), outlast a boot.
             if (resource.Agent.EndsWith(":pgsqlms", StringComparison.Ordinal))
                 name = name with { Scope = AttributeName.Permanent };
             var score =
@@ -476,12 +526,14 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (!isExpected) _world.Truth.OnActionFailed(run.Call, _node.Id, outcome, exitCode);
         if (!isExpected) _failedResources.Add(resource.Index);
         else if (run.Call.Action == AgentAction.Start) _failedResources.Remove(resource.Index);
-        // Whatever the kind of fault, these exit codes mislead the node about the instance's state.
+        // An agent that has done its work reports the true state. A faulty one misleads the node if its exit code looks
+        // like a real result: an expected code, or any code of a probe other than a general error.
         var isMisleading = outcome == AgentOutcome.Exited && (isExpected || (isProbe && exitCode != GeneralError));
         if (run.DoesItsWork && run.Call.Action != AgentAction.Notify)
             _world.Truth.OnStateReported(resource.Index, _node.Id, isProbe);
         else if (!run.DoesItsWork && isMisleading) _world.Truth.Resource(resource.Index).UnnoticedChangeOn += _node.Id;
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
+        // The digest stands for the reply in the hash of the run.
         var digest = (ulong)outcome << 32 | (uint)exitCode;
         _world.Simulation.Schedule(
             delay: 0, new ScheduledEvent(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
@@ -495,6 +547,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private AgentModel ModelOf(int resource) =>
         _world.Options.Agents.Of(_world.Configuration.Resources[resource].Agent);
 
+    /// <summary>
+    /// Returns the fault that affects this call: an injected one, or else a failure drawn with the probability in the
+    /// agent's model. Returns null for none.
+    /// </summary>
     private AgentFault? ConsumeFault(AgentCall call)
     {
         if (Faults.ConsumeFault(call) is { } fault) return fault;
@@ -503,6 +559,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         return new AgentFault(call.Resource, call.Action, ResourceFaultKind.Fail, count: 1) { ExitCode = GeneralError };
     }
 
+    /// <summary>One call of an agent, from its beginning to its reply.</summary>
     private sealed record AgentRun(int Component, AgentCall Call, AgentFault? Fault)
     {
         /// <summary>The live migration that this action performs, if any.</summary>
@@ -510,6 +567,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
         public long Deadline { get; init; }
 
+        /// <summary>Whether the reply has been sent.</summary>
         public bool HasEnded { get; set; }
 
         /// <summary>Set for a promotion that has yet to mark the other copies of the data as outdated.</summary>
@@ -518,8 +576,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         /// <summary>Set for a promotion that takes effect only through this keeper's election.</summary>
         public SimKeeper? Keeper { get; init; }
 
+        /// <summary>Whether the agent really performs its action, which most faults prevent.</summary>
         public bool DoesItsWork => Fault is null or { Kind: ResourceFaultKind.Slow or ResourceFaultKind.Partial };
 
+        /// <summary>Whether the action may change the resource if it is interrupted now.</summary>
         public bool HasEffect =>
             DoesItsWork && PreparingAgent is null && Keeper is null && Call.Action != AgentAction.Monitor;
     }

@@ -16,19 +16,28 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
 {
     private readonly WireWriter _writer = new();
     private readonly Queue<(StoreChange Change, Record? Record)> _unsynced = new();
+
+    // The reply callbacks of the requests that the arbiter has not answered yet.
     private readonly List<Action<Message?, string>> _pendingReplies = [];
     private readonly List<WitnessExchange> _connections = [];
     private StoredRecords _stored = new();
+
+    // The real arbiter logic; null while the process is down.
     private ArbiterHost? _host;
     private long _startedAt;
     private long _lastSyncEndsAt;
 
+    /// <summary>The arbiter's monotonic clock, which starts at zero with each start of the process.</summary>
     public Instant Now => new(world.Simulation.Now - _startedAt);
 
     int IDisk.Level { set => _writer.Level = value; }
 
     private SimWitnesses Witnesses => world.Witnesses;
 
+    /// <summary>
+    /// Carries a node's call to the arbiter, and the reply back. While the node is cut off, either is lost silently,
+    /// and the exchange's timer ends the call.
+    /// </summary>
     public void HandleCall(ArbiterCall call, WitnessExchange exchange) => exchange.SendRequest(name, () =>
     {
         var node = exchange.Node;
@@ -45,7 +54,9 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         exchange.StartTimer();
     });
 
-    /// <param name="reply">Gets the answer, or null and the reason.</param>
+    /// <summary>
+    /// Passes a request to the arbiter. <paramref name="reply"/> gets the answer, or null and the reason for a failure.
+    /// </summary>
     public void Receive(ArbiterCaller caller, Message request, Action<Message?, string> reply)
     {
         if (Witnesses.HasFault(WitnessFaultKind.Down, name))
@@ -127,6 +138,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         for (var i = _connections.Count - 1; i >= 0; i--)
         {
             var connection = _connections[i];
+            // The arbiter cannot notice that a connection has closed while it is cut off from that node.
             var isClosed = connection.IsClosed && !IsCutFrom(connection.Node);
             if (isClosed) _host?.OnDisconnected(CallerOf(connection.Node));
             if (isClosed || connection.Node == exchange.Node) _connections.RemoveAt(i);
@@ -143,6 +155,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
             ?? throw new InvariantViolation($"{message.GetType().Name} cannot be decoded");
     }
 
+    /// <summary>Queues a write, and makes it durable after a random delay. Writes become durable in order.</summary>
     private void Persist(long sequence, StoreChange change, Record? record)
     {
         var host = _host;

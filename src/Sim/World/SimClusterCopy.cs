@@ -8,9 +8,10 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Simulates a copy of the cluster that uses the same arbiter or quorum disks, as one process around the real
-/// <see cref="WitnessClient"/>. MODEL: only one of its nodes polls, and its views follow a script. A cloned copy is a
-/// single node that claims the vote with the electorates of its original. A restored copy alternates between all nodes
-/// and one node.
+/// <see cref="WitnessClient"/>. MODEL: only one of its nodes polls, and its views follow a script. There are two kinds.
+/// A cloned copy is a duplicate of one node's machine: it has that node's stored state, and claims the witness's vote
+/// alone. A restored copy comes from a backup, and so is a new generation: its view alternates between all nodes and
+/// one node, which then claims the vote.
 /// </summary>
 internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfiguration cluster)
 {
@@ -29,7 +30,10 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
 
     private SimWitnesses Witnesses => world.Witnesses;
 
-    /// <returns>An action that switches the copy off.</returns>
+    /// <summary>
+    /// Starts a copy of the first node that has quorum, and returns an action that switches it off. Does nothing if
+    /// there is no such node, or the cluster has no witness.
+    /// </summary>
     public static Action Start(World world, ClusterCopyKind kind)
     {
         var cluster = world.Configuration;
@@ -64,7 +68,8 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     {
         _occupiedDisks = [];
 
-        // No generation of the original has this founder.
+        // A generation is identified by the view that founded it. Name the highest possible node as that view's
+        // coordinator, so that the id differs from that of every generation of the original.
         _view = new ViewId(epoch + EpochGaps.Restore, new NodeId(NodeSet.Capacity - 1));
         Witnesses.CopiedGenerations.Add(_view.Packed);
         var generation = new ClusterGeneration(
@@ -91,6 +96,7 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
         if (_witnessIdentity != 0) Step(new VoteWanted(view.Id, [_witnessIdentity], previousView, view.Nodes));
     }
 
+    /// <summary>Tells the witness client of a new view of these nodes, and that they all reach each other.</summary>
     private View InstallView(NodeSet nodes)
     {
         _view = new ViewId(_view.Epoch + 1, self);
@@ -153,8 +159,9 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     private QuorumDiskReply CallQuorumDisk(QuorumDiskCall call)
     {
         var disk = Witnesses.GetDisk(call.Device);
-        var reply =
-            disk.AnswerCopy(self, call, mayClaimDisk: call.Erases || _occupiedDisks?.Contains(call.Device) != true);
+        // A clone has no set of occupied disks, and so may always claim a disk.
+        var wasFoundOccupied = _occupiedDisks is not null && _occupiedDisks.Contains(call.Device);
+        var reply = disk.AnswerCopy(self, call, mayClaimDisk: call.Erases || !wasFoundOccupied);
         var isOccupied = reply.Sectors.Select(QuorumDiskDevice.DecodeSector).Any(
             sector => sector is not null && !Witnesses.CopiedGenerations.Contains(sector.Report.Generation));
         if (isOccupied) _occupiedDisks?.Add(call.Device);
