@@ -8,8 +8,12 @@ namespace Ocf.Client.DistributedLock;
 /// </summary>
 public sealed class OcfDistributedLockHandle : IDistributedLockUpgradeableHandle
 {
+    // Either an ILockHold, for a lock, or an IHold, for a permit of a semaphore.
     private readonly IAsyncDisposable _hold;
+
+    // The fencing token of a permit. It is unused for a lock, whose token is read from the hold each time.
     private readonly ulong _permitToken;
+
     private readonly CancellationTokenSource _lost = new();
     private readonly CancellationTokenRegistration _lostRegistration;
     private readonly ProviderOptions _options;

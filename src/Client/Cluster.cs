@@ -62,12 +62,14 @@ public sealed class Cluster : ICluster, INodeLink
     /// <summary>Opens each connection.</summary>
     internal Dialer Dial { get; init; } = SocketTransport.ConnectAsync;
 
+    /// <summary>Opens the connections to the node on this machine, with the timeouts of the options.</summary>
     internal NodeConnector Node =>
         field ?? LazyInitializer.EnsureInitialized(ref field, () => new(Options, Codec, Dial));
 
     /// <summary>The connections that locks and elections share.</summary>
     internal HoldConnectionPool ElectionLines => LazyInitializer.EnsureInitialized(ref field, () => new(this));
 
+    /// <summary>Makes the requests of all elections that have a lease.</summary>
     private LeaseStateClient Leases => LazyInitializer.EnsureInitialized(ref field, () => new(this, State));
 
     /// <summary>The connections that process groups share.</summary>

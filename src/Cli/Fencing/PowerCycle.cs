@@ -7,9 +7,14 @@ using Ocf.Resources;
 namespace Ocf.Cli;
 
 /// <summary>
-/// Switches a node off and on again through one fence device and the others of its level. Only this shows that a plug
-/// feeds the node whose name it has.
+/// Tests a fence device by switching a node off and on again. Only this shows that the plug that is configured for a
+/// node really feeds that node.
 /// </summary>
+/// <remarks>
+/// The test uses the device's whole fencing level: the set of devices that are all needed to fence the node, such as
+/// the switches of its two power supplies. It runs the level's heuristics (checks that must pass before any switch is
+/// used), switches off, waits until the running cluster has lost and fenced the node, and switches on.
+/// </remarks>
 internal sealed class PowerCycle
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
@@ -32,13 +37,15 @@ internal sealed class PowerCycle
         _node = context.Cluster.NameOf(level.Target);
     }
 
+    /// <summary>The durations and failures of the tested device's answers to 'off'.</summary>
     public ActionTimes OffTimes { get; } = new("off");
 
+    /// <summary>The durations and failures of the tested device's answers to 'status'.</summary>
     public ActionTimes StatusTimes { get; } = new("status");
 
     /// <summary>
-    /// Whether this command can switch the node back on. False for storage fencing, because a reservation goes to the
-    /// machine that requests it, so the node must unfence itself.
+    /// Whether this command can switch the node back on. False for storage fencing, because access to the storage is
+    /// granted to the machine that requests it, so the node must unfence itself.
     /// </summary>
     public bool CanSwitchOn => _level.Devices.All(device => device.Cuts != FencingScope.Storage);
 
@@ -59,13 +66,16 @@ internal sealed class PowerCycle
             ?? throw Refusal($"{id} does not reach {node}: see 'ocf fence device list {node}'");
         if (level.Devices.Any(each => each.IsWatchdog))
             throw Refusal($"a watchdog has no switch: try it with 'ocf fence {node}'");
-        if (level.Devices.Select(context.Bench.WhyNotUsable)
-            .FirstOrDefault(why => why is not null) is { } unusableReason)
-            throw new CommandFailure(ExitCode.Unavailable, unusableReason);
-        if (await context.StatusAsync() is { } status && FindObjection(context.Cluster, status, node) is { } why)
-            throw Refusal(why);
+        var unusableReason = level.Devices.Select(context.Bench.WhyNotUsable).FirstOrDefault(why => why is not null);
+        if (unusableReason is not null) throw new CommandFailure(ExitCode.Unavailable, unusableReason);
+        // There is no status if the cluster is only described by a file.
+        var status = await context.StatusAsync();
+        if (status is not null && FindObjection(context.Cluster, status, node) is { } objection)
+            throw Refusal(objection);
         var cycle = new PowerCycle(context, device, level, output);
-        return cycle.CanSwitchOn || context.Running is not null
+        // After storage fencing the node unfences itself, which it does only in a running cluster.
+        var isClusterRunning = context.Running is not null;
+        return cycle.CanSwitchOn || isClusterRunning
             ? cycle
             : throw Refusal($"only {node} can get its storage back: start the cluster, and leave out --config");
     }
@@ -79,8 +89,8 @@ internal sealed class PowerCycle
         try
         {
             problem = await SwitchAsync(PowerAction.Off, PowerOutcome.Off);
-            if (problem is null && _level.Cuts == FencingScope.Power && _context.Running is not null)
-                problem = await AwaitLossAsync(stop);
+            var willClusterLoseNode = _level.Cuts == FencingScope.Power && _context.Running is not null;
+            if (problem is null && willClusterLoseNode) problem = await AwaitLossAsync(stop);
         }
         catch (Exception fault) when (fault is CommandFailure or OperationCanceledException or NodeUnavailableException
             or RequestRefusedException or OutcomeUnknownException)
@@ -112,7 +122,8 @@ internal sealed class PowerCycle
     }
 
     /// <summary>
-    /// Runs the level's guards, which must all pass before anything is switched. Returns the first failure, or null.
+    /// Runs the level's heuristics, which must all pass before anything is switched. A heuristic is called like a fence
+    /// device, and passes by confirming 'off'. Returns the first failure, or null.
     /// </summary>
     private async Task<string?> RunGuardsAsync()
     {
@@ -129,8 +140,8 @@ internal sealed class PowerCycle
     }
 
     /// <summary>
-    /// Switches all devices of the level, then checks their states, in the same order as real fencing. Returns the
-    /// first problem, or null.
+    /// Sends the action to all switches of the level, and then asks each for its status, in the same order as real
+    /// fencing. Every answer must be <paramref name="expected"/>. Returns the first problem, or null.
     /// </summary>
     private async Task<string?> SwitchAsync(PowerAction action, PowerOutcome expected)
     {
@@ -138,6 +149,7 @@ internal sealed class PowerCycle
         foreach (var step in (PowerAction[])[action, PowerAction.Status])
         foreach (var device in _level.Switches)
         {
+            // The node restores its own storage. See CanSwitchOn.
             if (action == PowerAction.On && device.Cuts == FencingScope.Storage) continue;
             if (ShouldSkip(device, step)) continue;
             var run = await _context.Bench.AskAsync(device, _level.Target, step);
@@ -161,14 +173,16 @@ internal sealed class PowerCycle
     }
 
     /// <summary>
-    /// Returns whether a step that follows 'off' is impossible, because the device's agent is stateless. Such an agent
-    /// has no status to show, and it may lack the action 'on' or have rebooted the node itself.
+    /// Returns whether a step that follows 'off' must be left out for a device. That happens only if its answer to
+    /// 'off' was stateless, which means that its agent has no 'status' action or has rebooted the node itself.
     /// </summary>
     private bool ShouldSkip(FencingDevice device, PowerAction step)
     {
         if (step == PowerAction.Off) return false;
         if (_offResults.GetValueOrDefault(device.Id) is not { IsStateless: true } offResult) return false;
         if (step == PowerAction.Status) return true;
+        // The step is 'on', which such an agent may forbid. A fabric device, which cuts storage or network and leaves
+        // the node running, gets it nevertheless.
         return offResult.ForbidsOn && !new FenceAgent(device, offResult.Abilities).IsFabric;
     }
 
@@ -176,6 +190,7 @@ internal sealed class PowerCycle
     private async Task<string?> AwaitLossAsync(CancellationToken stop)
     {
         var deadline = DateTime.UtcNow + _context.Timeout;
+        // While the local node has no view, its status cannot show that the target has left, so keep waiting then too.
         while (await _context.StatusAsync() is { } status && (status.Details.View is null || status.HasMember(_node)))
         {
             if (DateTime.UtcNow > deadline)

@@ -4,7 +4,10 @@ using Ocf.Events;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf event</c>: publishes events to topics, and prints them (paper 4.8.3).</summary>
+/// <summary>
+/// <c>ocf event</c>: publishes events to topics, and prints them (paper 4.8.3). A topic is a named stream of numbered
+/// events. A cursor is a named reading position that the cluster stores, so that a reader can resume.
+/// </summary>
 internal static class EventCommand
 {
     public static Command Create(Terminal terminal)
@@ -87,6 +90,7 @@ internal static class EventCommand
                     Subjects = parsed.GetValue(subjects) ?? [],
                     Priority = parsed.GetValue(priority),
                 };
+                // One subscription reads all topics: it is opened on the first, and lists the rest as OtherTopics.
                 await foreach (var topicEvent in cluster.Topic(names[0]).ReadAsync(subscription, stop))
                 {
                     var topicLabel = names.Length > 1 ? $"{topicEvent.Topic} " : "";
@@ -103,6 +107,7 @@ internal static class EventCommand
 
     private static void Print(TopicEvent topicEvent, string topicPrefix, bool isLong, Terminal terminal)
     {
+        // Missed counts the events before this one that the cluster dropped before they were read.
         if (topicEvent.Missed > 0)
             terminal.Output.WriteLine($"{topicPrefix}({HumanFormat.Count((long)topicEvent.Missed, "event")} not kept)");
         var header =

@@ -9,6 +9,11 @@ namespace Ocf.Cli;
 /// Runs a command while this process holds a lock, lead, permit or entry in the cluster, as <c>flock</c> does on one
 /// machine. The command is ended if the hold is lost. It finds its fencing token in <c>OCF_TOKEN</c>.
 /// </summary>
+/// <remarks>
+/// A permit is one slot of a semaphore, and an entry is a key of the replicated state that exists while it is held. The
+/// command runs under a guard: a separate process that starts it, and ends it and its background jobs on request, or
+/// when the pipe from this process closes. A grace period is the time between the guard's SIGTERM and its SIGKILL.
+/// </remarks>
 internal static class ExclusiveCommandRunner
 {
     /// <summary>The grace period after a loss. It is short, because the next holder may already be starting.</summary>
@@ -19,8 +24,10 @@ internal static class ExclusiveCommandRunner
     /// </summary>
     private const int LeaveGraceMs = 3_000;
 
+    /// <summary>The number of SIGINT.</summary>
     private const int InterruptSignal = 2;
 
+    /// <summary>Creates the command-line argument that holds the command to run and its own arguments.</summary>
     public static Argument<string[]> Argument(string description) => new("COMMAND")
     {
         Description = description,
@@ -36,13 +43,14 @@ internal static class ExclusiveCommandRunner
 
     /// <summary>Runs a command while the lead of an election is held.</summary>
     /// <param name="lease">
-    /// The length of the lease, if any. It counts as lost when a tenth is left, so the grace period must be shorter
-    /// than that.
+    /// The length of the lead's lease, or null if it has none. The lead counts as lost when a tenth of the lease is
+    /// left. The grace period is limited to a twentieth, so that the command is dead before the lease expires.
     /// </param>
     public static Task<int> RunAsync(
         IReadOnlyList<string> command, GuardTimeouts times, Hold hold, TimeSpan? lease, CancellationToken stop)
     {
-        var graceMs = Math.Min(LostGraceMs, (int?)lease?.TotalMilliseconds / 20 ?? LostGraceMs);
+        var graceMs = LostGraceMs;
+        if (lease is { } leaseLength) graceMs = Math.Min(LostGraceMs, (int)leaseLength.TotalMilliseconds / 20);
         return RunAsync(
             command, times, new HeldResource("the lead", hold.Token, hold.LockConnection, hold.Lost, hold, graceMs),
             stop);
@@ -67,6 +75,7 @@ internal static class ExclusiveCommandRunner
     {
         var times = new GuardTimeouts(JobTimeoutMs: null, KillAfterMs: null);
         using var running = new GuardedCommand(command, token, held, times, times.GraceMs, variables);
+        // Disposing the guarded command closes the pipe to the guard, which then ends the command.
         await using var stopRegistration = stop.Register(running.Dispose);
         return await running.Guard.WaitAsync(CancellationToken.None);
     }
@@ -74,16 +83,21 @@ internal static class ExclusiveCommandRunner
     private static async Task<int> RunAsync(
         IReadOnlyList<string> command, GuardTimeouts times, HeldResource held, CancellationToken stop)
     {
+        // The notice reports when the local node begins to leave the cluster, and delays that until it is disposed.
         await using var notice = new LeaveNotice(held.Line);
         await notice.StartAsync($"ocf with a command (process {Environment.ProcessId})", held.Lost);
+        // If the hold is already lost, do not start the command. The 0 is never returned, as the next line throws.
         var exitCode = IsLost() ? 0 : await RunGuardedAsync(command, times, held, notice.Leaving, stop);
         return IsLost()
             ? throw new CommandFailure(
                 ExitCode.NotConnected, $"{held.Description} was lost, and the command was stopped")
             : exitCode;
 
-        bool IsLost() => held.Lost.IsCancellationRequested || notice.Leaving.IsCancellationRequested
-            || Environment.TickCount64 >= held.Lead?.ValidUntil;
+        bool IsLost() =>
+            held.Lost.IsCancellationRequested || notice.Leaving.IsCancellationRequested || HasLeaseExpired();
+
+        // False if the hold has no lease.
+        bool HasLeaseExpired() => Environment.TickCount64 >= held.Lead?.ValidUntil;
     }
 
     /// <summary>
@@ -95,16 +109,21 @@ internal static class ExclusiveCommandRunner
         CancellationToken stop)
     {
         var wasInterrupted = false;
+        // The signal handler is installed before the command starts, so it finds the command through this variable.
         GuardedCommand? started = null;
-        // The terminal sends Ctrl-C to the command too. Let the command decide, because an editor or a database shell
-        // keeps running.
+        // The handler returns whether the signal ends the command, by cancelling signals.Token.
         using var signals = new EndSignals(signal =>
         {
             wasInterrupted |= signal == PosixSignal.SIGINT;
+            // Interrupt has an effect only if the command has exited and left background jobs, which it then ends.
             started?.Send(CommandGuard.Order.Interrupt, times.GraceMs);
             if (signal is PosixSignal.SIGTERM or PosixSignal.SIGHUP) return true;
-            return ProcessEntry.Find(Environment.ProcessId) is not { IsInForeground: true };
+            // In the foreground, the terminal sends Ctrl-C (SIGINT) and Ctrl-\ (SIGQUIT) to the command too. Let the
+            // command decide then, because an editor or a database shell keeps running.
+            var isInForeground = ProcessEntry.Find(Environment.ProcessId) is { IsInForeground: true };
+            return !isInForeground;
         });
+        // If the guard is killed, its descendants become children of this process, where KillOrphansAsync finds them.
         Libc.AdoptOrphans();
         using var running = new GuardedCommand(
             command, held.Token, held.Line.Connection, times, times.KillAfterMs ?? held.GraceMs, variables: []);
@@ -114,6 +133,7 @@ internal static class ExclusiveCommandRunner
             endSource.Token.Register(() => running.Send(CommandGuard.Order.End, times.GraceMs));
         await using var leaveRegistration = leaving.Register(
             () => running.Send(CommandGuard.Order.End, times.KillAfterMs ?? LeaveGraceMs));
+        // Disposing closes the pipe to the guard, which treats that as the loss of the hold.
         await using var lossRegistration = held.Lost.Register(running.Dispose);
         if (held.Lead is { ValidUntil: not null } lead)
         {
@@ -148,11 +168,18 @@ internal static class ExclusiveCommandRunner
     /// </summary>
     private static void RaiseInterrupt(object? sender, EventArgs exit)
     {
+        // The handler 0 is SIG_DFL, the default action, which ends the process.
         Libc.SetHandler(InterruptSignal, handler: 0);
         _ = Libc.Signal(Environment.ProcessId, InterruptSignal);
     }
 
     /// <summary>The lock, lead, permit or entry under which a command runs.</summary>
+    /// <param name="Description">Names what is held, in the message about its loss.</param>
+    /// <param name="Token">The fencing token.</param>
+    /// <param name="Line">The connection to the node on which it is held.</param>
+    /// <param name="Lost">Cancelled when it is lost.</param>
+    /// <param name="Lead">The lead of an election, which may have a lease. Null for the other kinds.</param>
+    /// <param name="GraceMs">The grace period after a loss, unless the user has set one.</param>
     private sealed record HeldResource(
         string Description, ulong Token, LockConnection Line, CancellationToken Lost, Hold? Lead = null,
         int GraceMs = LostGraceMs);

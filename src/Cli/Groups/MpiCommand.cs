@@ -4,6 +4,10 @@ using Ocf.Mpi;
 namespace Ocf.Cli;
 
 /// <summary><c>ocf mpi</c>: a process manager for MPICH, as a client of the cluster (paper 5.3).</summary>
+/// <remarks>
+/// A rank is one process of an MPI job. <c>run</c> submits a job. <c>serve</c> runs the launcher that each node needs
+/// to accept jobs. With the hidden option <c>--proxy</c>, <c>serve</c> instead runs the local ranks of one job.
+/// </remarks>
 internal static class MpiCommand
 {
     public static Command Create(Terminal terminal) =>
@@ -35,13 +39,15 @@ internal static class MpiCommand
             [ranks, hosts, directory, variables, timeout], (parsed, cluster, stop) =>
             {
                 var name = parsed.GetRequiredValue(program);
+                // The parser accepts an unknown option, such as mpiexec's -host or -hosts, as the name of the program.
                 if (name.StartsWith("-host", StringComparison.Ordinal))
                     throw new CommandFailure(ExitCode.Usage, $"there is no option '{name}'; use '--hosts NODE,NODE'");
                 if (name.StartsWith('-'))
                     throw new CommandFailure(ExitCode.Usage, $"there is no option '{name}'; try 'ocf mpi run --help'");
-                var command = new RankCommand(
-                    [name, .. parsed.GetValue(arguments) ?? []], Path.GetFullPath(parsed.GetValue(directory) ?? "."),
-                    [.. (parsed.GetValue(variables) ?? []).Select(ToAssignment)]);
+                var workingDirectory = Path.GetFullPath(parsed.GetValue(directory) ?? ".");
+                string[] assignments = [.. (parsed.GetValue(variables) ?? []).Select(ToAssignment)];
+                var command =
+                    new RankCommand([name, .. parsed.GetValue(arguments) ?? []], workingDirectory, assignments);
                 var submission = new JobSubmission(command, parsed.GetValue(ranks), parsed.GetValue(hosts)?.Split(','));
                 return submission.RunAsync(cluster, TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
             });
@@ -71,11 +77,14 @@ internal static class MpiCommand
     private static string ToAssignment(string variable)
     {
         var name = variable.Split('=')[0];
-        if (name == "" || char.IsDigit(name[0]) || !name.All(each => each == '_' || char.IsAsciiLetterOrDigit(each)))
+        var isValidName =
+            name != "" && !char.IsDigit(name[0]) && name.All(each => each == '_' || char.IsAsciiLetterOrDigit(each));
+        if (!isValidName)
             throw new CommandFailure(ExitCode.Usage, $"--env: '{name}' is no name of a variable; use NAME=VALUE");
         if (name is "PMI_FD" or "PMI_RANK" or "PMI_SIZE" or "MPI_LOCALNRANKS" or "MPI_LOCALRANKID")
             throw new CommandFailure(ExitCode.Usage, $"--env: the launcher sets {name}; leave it out");
-        if (name != variable) return variable;
+        var hasValue = name != variable;
+        if (hasValue) return variable;
         return Environment.GetEnvironmentVariable(name) is { } value
             ? $"{name}={value}"
             : throw new CommandFailure(ExitCode.Usage, $"--env: {name} is not set; use {name}=VALUE");

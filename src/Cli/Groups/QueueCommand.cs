@@ -50,6 +50,7 @@ internal static class QueueCommand
                     // Check the command first, or each start with a mistyped command would use up one of a message's
                     // attempts.
                     _ = GuardedCommand.FindProgram(parsed.GetRequiredValue(program));
+                    // Join again whenever the connection to the node is lost.
                     while (true)
                     {
                         await using var worker = await cluster.Queue(parsed.GetRequiredValue(queue)).JoinAsync(stop);
@@ -79,6 +80,9 @@ internal static class QueueCommand
         + (item.Node == "" ? "" : $"node={item.Node} ")
         + $"\"{JsonEncodedText.Encode(item.Text, JsonText.SingleLineOptions.Encoder)}\"";
 
+    /// <summary>
+    /// Creates the subcommand <c>retry</c> or <c>remove</c>. Each applies to one message, or to all failed ones.
+    /// </summary>
     private static Command CreateEditCommand(
         string verb, string summary, Argument<string> name, bool isRetry, Terminal terminal)
     {
@@ -91,20 +95,26 @@ internal static class QueueCommand
         {
             var queue = cluster.Queue(parsed.GetRequiredValue(name));
             var numberText = parsed.GetValue(number);
-            if (parsed.GetValue(failed) && numberText is null)
+            var appliesToAllFailed = parsed.GetValue(failed);
+            if (appliesToAllFailed && numberText is null)
             {
                 var items = await queue.ListAsync(stop);
+                // The predicate edits each failed message, so this counts the edits that found their message.
                 var editedCount = await items.ToAsyncEnumerable().CountAsync(
                     async (item, _) => item.State == QueueItemState.Failed && await EditAsync(item.Number), stop);
                 terminal.Output.WriteLine(editedCount);
+                return;
             }
-            else if (parsed.GetValue(failed) || !ulong.TryParse(numberText, out var messageNumber))
+
+            if (appliesToAllFailed || !ulong.TryParse(numberText, out var messageNumber))
                 throw new CommandFailure(ExitCode.Usage, "give either a number from 'ocf queue list', or --failed");
-            else if (!await EditAsync(messageNumber))
+            var wasFound = await EditAsync(messageNumber);
+            if (!wasFound)
                 throw new CommandFailure(
                     ExitCode.NoSuchObject,
                     $"the queue has no {(isRetry ? "failed " : "")}message {messageNumber}: see 'ocf queue list'");
 
+            // Retries or removes the message with this number. Returns false if there is no such message.
             Task<bool> EditAsync(ulong each) => isRetry ? queue.RetryAsync(each, stop) : queue.RemoveAsync(each, stop);
         }).With(failed);
     }

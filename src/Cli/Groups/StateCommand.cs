@@ -52,7 +52,8 @@ internal static class StateCommand
                 foreach (var entry in entries) terminal.Output.WriteLine(FormatEntry(entry));
                 var lacksOnlySlash = keyPrefix + "/" == ClusterEntry.Prefix;
                 if (!lacksOnlySlash || entries.Count > 0) return;
-                // The user meant the cluster's own entries. This call fails if the user may not read them.
+                // The user typed the prefix of the cluster's own entries without its slash, and so found nothing. The
+                // next call only checks permission: it throws if the user may not read them, which makes the hint moot.
                 await state.ListKnownAsync(AttributeName.Prefix, stop);
                 terminal.Error.WriteLine($"the entries of the cluster itself need the prefix '{ClusterEntry.Prefix}'");
             }).With(known),
@@ -72,8 +73,10 @@ internal static class StateCommand
             var name = parsed.GetRequiredValue(key);
             var text = parsed.GetRequiredValue(value);
             // The parser would accept a mistyped --if option as the value, and the write would lose its condition.
-            if (text.StartsWith("--if", StringComparison.Ordinal) && !parsed.Tokens.Any(each => each.Value == "--"))
+            var hasOptionTerminator = parsed.Tokens.Any(each => each.Value == "--");
+            if (text.StartsWith("--if", StringComparison.Ordinal) && !hasOptionTerminator)
                 throw new CommandFailure(ExitCode.Usage, $"unknown option '{text}'; as a value it follows '--'");
+            // A write carries either a text (the second argument), bytes, or an integer.
             StateWrite write = parsed.GetValue(type) switch
             {
                 "integer" when long.TryParse(text, CultureInfo.InvariantCulture, out var number) =>
@@ -94,6 +97,7 @@ internal static class StateCommand
         CustomParser = result =>
         {
             var text = result.Tokens[0].Value;
+            // A bare number means seconds. An invalid text is read as zero, which the range check rejects.
             var time = LifetimeOption.Read(text.All(char.IsAsciiDigit) ? text + "s" : text);
             if (time < TimeSpan.FromMilliseconds(1) || time > TimeLeft.MaxTimeToLive)
                 result.AddError($"--ttl needs a time from 1ms to 365d, such as 30s or 2h, not '{text}'");
@@ -129,6 +133,7 @@ internal static class StateCommand
             var name = parsed.GetRequiredValue(key);
             if (parsed.GetValue(byPrefix) && condition.CountConditions(parsed) > 0)
                 throw new CommandFailure(ExitCode.Usage, "a condition is for one entry; leave out --prefix");
+            // A write without a value removes its entry.
             if (parsed.GetValue(byPrefix)) terminal.Output.WriteLine(await RemoveAllAsync(cluster, name, stop));
             else await condition.WriteAsync(parsed, cluster.State, new StateWrite(name, null), timeToLive: null, stop);
         }).With(byPrefix, condition.Revision, condition.Value);
@@ -136,14 +141,16 @@ internal static class StateCommand
 
     private static async Task<int> RemoveAllAsync(Cluster cluster, string prefix, CancellationToken stop)
     {
-        // This is true if either prefix begins with the other.
+        // Zip stops at the end of the shorter text, so this is true if either prefix begins with the other.
         var overlapsClusterEntries = prefix.Zip(ClusterEntry.Prefix).All(pair => pair.First == pair.Second);
         if (overlapsClusterEntries)
             throw new CommandFailure(
                 ExitCode.Usage,
                 $"'{prefix}' covers the cluster's own entries in {ClusterEntry.Prefix}; use another prefix");
         var entries = await cluster.State.ListAsync(prefix, stop);
-        foreach (var batch in entries.Select(each => new StateWrite(each.Key, null)).Chunk(StateLimits.Parts))
+        var removals = entries.Select(each => new StateWrite(each.Key, null));
+        // One change holds a limited number of writes. The empty dictionary means that it has no conditions.
+        foreach (var batch in removals.Chunk(StateLimits.Parts))
             await cluster.State.TryChangeAsync(new Dictionary<string, ulong>(), batch, stop);
         return entries.Count;
     }
@@ -161,14 +168,16 @@ internal static class StateCommand
         {
             var keyPrefix = parsed.GetRequiredValue(prefix);
             var knownRevision = parsed.GetValue(after);
+            // Whether the reader already has a state to which changes apply: from --after, or from an earlier update.
             var hasBegun = knownRevision > 0;
+            // A gap is a range of changes that the cluster no longer keeps.
             var continuesAfterGap = knownRevision is null || parsed.GetValue(resync);
             try
             {
                 await foreach (var update in cluster.State
                     .WatchAsync(keyPrefix, knownRevision ?? 0, continuesAfterGap, stop))
                 {
-                    // A complete snapshot after the start means that changes were missed.
+                    // A reader that already has a state gets a complete snapshot only if it has missed changes.
                     PrintUpdate(update, isGap: hasBegun && update.IsWhole, terminal);
                     hasBegun = true;
                 }

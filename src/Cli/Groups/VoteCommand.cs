@@ -5,6 +5,11 @@ using Ocf.Groups;
 namespace Ocf.Cli;
 
 /// <summary><c>ocf vote</c>: scripts on several nodes decide something together (paper 4.3.4).</summary>
+/// <remarks>
+/// Each voter has a weight. A proposal is decided in one or more phases: in each, every voter approves, rejects, or
+/// asks for another phase. An approved proposal may set the group's state value. An applicant is a client whose
+/// admission to the group the voters decide.
+/// </remarks>
 internal static class VoteCommand
 {
     /// <summary>The exit code with which a command asks for another phase: EX_TEMPFAIL of <c>sysexits.h</c>.</summary>
@@ -83,15 +88,18 @@ internal static class VoteCommand
             [state, limit, voters, needed, majority, approveByDefault], async (parsed, cluster, stop) =>
             {
                 var timeout = TimeSpan.FromSeconds(parsed.GetValue(limit));
+                var neededWeight = parsed.GetValue(needed) ?? 0; // Zero means all voters, or the majority.
+                var minJoinedWeight = parsed.GetValue(voters) ?? 1;
                 var proposal = new Proposal(
                     parsed.GetRequiredValue(text), timeout, parsed.GetValue(state), parsed.GetValue(approveByDefault),
-                    parsed.GetValue(majority), parsed.GetValue(needed) ?? 0, parsed.GetValue(voters) ?? 1);
+                    parsed.GetValue(majority), neededWeight, minJoinedWeight);
                 using var waitTimeout = ClientCommand.CreateTimeoutSource(timeout, stop);
+                // Join with weight 0, to propose without voting.
                 await using var votingGroup =
                     await cluster.JoinVotingAsync(
                         parsed.GetRequiredValue(group), text: "", weight: 0, waitTimeout.Token);
                 // Ignore a timeout here. If too few voters have joined, the refusal of the proposal reports how many.
-                await AwaitVotersAsync(votingGroup, Math.Max(proposal.Quorum, proposal.Needed), waitTimeout.Token)
+                await AwaitVotersAsync(votingGroup, Math.Max(minJoinedWeight, neededWeight), waitTimeout.Token)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 var decision = await votingGroup.ProposeAsync(proposal, stop);
                 Print(decision, terminal);
@@ -102,7 +110,10 @@ internal static class VoteCommand
     private static Option<int?> CreateNumberOption(string name, string description) =>
         new(name) { Description = description, HelpName = "NUMBER" };
 
-    /// <summary>Waits until the voters of the group have at least this total weight.</summary>
+    /// <summary>
+    /// Waits until the voters of the group have at least this total weight. It checks the list of voters that came with
+    /// the join, and then each later list.
+    /// </summary>
     private static async Task AwaitVotersAsync(VotingGroup votingGroup, int weight, CancellationToken stop) =>
         await votingGroup.ReadAsync(stop).Prepend(votingGroup.Joined).OfType<VotersTold>()
             .FirstAsync(response => response.Voters.Sum(voter => voter.Weight) >= weight, stop);
@@ -129,6 +140,7 @@ internal static class VoteCommand
     private static async Task<Vote> RunVoteCommandAsync(string[] command, VoteAsked request, CancellationToken stop)
     {
         using var limited = ClientCommand.CreateTimeoutSource(request.Proposal.Limit ?? default, stop);
+        // The number of the request serves as the command's fencing token.
         var exitCode = await ExclusiveCommandRunner.RunAsync(
             command, request.Number, held: null, limited.Token, ("OCF_PROPOSAL", request.Proposal.Text),
             ("OCF_STATE", request.Proposal.State ?? ""), ("OCF_PHASE", $"{request.Phase}"),
@@ -143,7 +155,9 @@ internal static class VoteCommand
 
     private static void Print(VoteDecided decision, Terminal terminal)
     {
-        var subject = (decision.Proposal.Admit > 0 ? "admission of " : "") + decision.Proposal.Text;
+        // Admit is the id of the applicant if the vote is about an admission, and otherwise zero.
+        var isAdmission = decision.Proposal.Admit > 0;
+        var subject = (isAdmission ? "admission of " : "") + decision.Proposal.Text;
         terminal.Output.WriteLine($"{(decision.IsApproved ? "approved" : "rejected")}: {subject}");
         if (decision.LacksQuorum) terminal.Output.WriteLine("  the group has lost its quorum");
         foreach (var (voter, vote, source, message) in decision.Votes)

@@ -10,6 +10,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed partial class CibFile
 {
+    /// <summary>All input files of the cluster, such as its corosync.conf, including this one.</summary>
     private readonly IReadOnlyList<(string Path, string Text)> _files;
 
     /// <summary>The conversion of a crmsh or pcs text. Null if the file is XML already.</summary>
@@ -18,9 +19,8 @@ internal sealed partial class CibFile
     private CibFile(string path, string text, IReadOnlyList<(string Path, string Text)> files)
     {
         var kind = InputFormat.Detect(text);
-        var corosync = InputFormat.FindFileOfKind(files, InputKind.Corosync) is var (name, content)
-            ? new CorosyncFile(name, content)
-            : null;
+        var corosyncSource = InputFormat.FindFileOfKind(files, InputKind.Corosync);
+        var corosync = corosyncSource is { } source ? new CorosyncFile(source.Path, source.Text) : null;
         try
         {
             (Dialect, _convertedText) = kind switch
@@ -99,8 +99,8 @@ internal sealed partial class CibFile
     public int LineOf(int line) => _convertedText?.WordAt(line)?.Line ?? line;
 
     /// <summary>
-    /// Imports the configuration together with the other files. A given Corosync, SBD or Booth file overrides the
-    /// settings that pcs would have written to it.
+    /// Imports the configuration together with its companion files: those of Corosync, SBD and Booth. A pcs text may
+    /// imply such a file, because pcs would write it. A file that the user gave overrides the implied one.
     /// </summary>
     /// <exception cref="XmlException">See <see cref="ToCommandFailure"/>.</exception>
     public ImportedCluster Import()
@@ -108,23 +108,28 @@ internal sealed partial class CibFile
         // For each file name in a remark, the function that maps its lines back to the original file.
         var lineMappers = new Dictionary<string, Func<int, int>> { [Path] = LineOf };
         var remarks = Remarks.ToList();
-        var imported = ImportedCluster.Read(
-            (Path, Xml), SelectCompanionFile(InputKind.Corosync, _convertedText?.Corosync),
-            SelectCompanionFile(InputKind.Sbd, _convertedText?.Sbd));
+        var corosyncFile = SelectCompanionFile(InputKind.Corosync, _convertedText?.Corosync);
+        var sbdFile = SelectCompanionFile(InputKind.Sbd, _convertedText?.Sbd);
+        var imported = ImportedCluster.Read((Path, Xml), corosyncFile, sbdFile);
         if (SelectCompanionFile(InputKind.Booth, _convertedText?.Booth) is var (path, booth))
             imported = BoothImport.AddTicketsTo(imported, path, booth);
-        var located = imported.Remarks.Select(MarkAssumption).Select(each =>
-            lineMappers.TryGetValue(each.File, out var lineOf)
-                ? each with { File = Path, Line = lineOf(each.Line) }
-                : each);
+        var located = imported.Remarks.Select(MarkAssumption).Select(MapToOriginalFile);
         return imported with { Remarks = [.. located.Concat(remarks).Distinct().OrderBy(each => each.Impact)] };
 
+        ImportRemark MapToOriginalFile(ImportRemark remark) =>
+            lineMappers.TryGetValue(remark.File, out var lineOf)
+                ? remark with { File = Path, Line = lineOf(remark.Line) }
+                : remark;
+
+        // A remark that an operation gets the default timeout is only a guess if pcs would have added that operation,
+        // with a timeout of its own. The check for short timeouts is skipped for exactly those resources.
         ImportRemark MarkAssumption(ImportRemark remark) =>
             remark.NamesDefaultTimeout && IsCheckSkipped(remark.Line, ShortTimeout.Check.Kind)
                 ? remark with { IsAssumption = true }
                 : remark;
 
-        // Returns the name and text of the user's file of this kind, or else of the file that the pcs text implies.
+        // Returns the name and text of the user's file of this kind, or else of the file that the pcs text implies, or
+        // null. Also registers the implied file in lineMappers, and adds a remark if the user's file overrides it.
         (string, string)? SelectCompanionFile(InputKind kind, ImpliedFile? implied)
         {
             var explicitFile = InputFormat.FindFileOfKind(_files, kind);
@@ -140,10 +145,12 @@ internal sealed partial class CibFile
         }
     }
 
-    /// <inheritdoc cref="CibText.IsPartial"/>
+    /// <summary>
+    /// Whether the text lists no nodes. It then extends a cluster whose other resources and devices it does not show.
+    /// </summary>
     public bool IsPart => _convertedText?.IsPartial == true;
 
-    /// <inheritdoc cref="CibText.HasSkippedCommands"/>
+    /// <summary>Whether the text is a script in which a command that may change the CIB was skipped.</summary>
     public bool HasLeftOut => _convertedText?.HasSkippedCommands == true;
 
     /// <summary>
@@ -153,7 +160,8 @@ internal sealed partial class CibFile
 
     /// <summary>
     /// Returns false for a finding that rests on a guess: on operations that pcs would add, or on the nodes and devices
-    /// of a cluster that the text shows only in part. The finding must still have its position in the XML.
+    /// of a cluster that the text shows only in part. Call this before <see cref="Locate"/>, because it needs the
+    /// finding's position in the XML.
     /// </summary>
     public bool IsReliable(Finding finding)
     {
@@ -182,9 +190,14 @@ internal sealed partial class CibFile
     public CommandFailure ToCommandFailure(XmlException fault) => new(
         ExitCode.Usage,
         _convertedText?.WordAt(fault.LineNumber) is { } word
+            // An XML error's message ends with its position in the XML (" Line N, position M."), which is cut off.
             ? $"{Path}:{word.Line}:{word.Column}: {fault.Message.Split($" Line {fault.LineNumber},")[0]}"
             : $"{Path}: {fault.Message}");
 
+    /// <summary>
+    /// Returns whether a check cannot judge the resource on this line of the XML, because pcs would add operations to
+    /// it. <c>WordAt</c> returns the word of the original text from which a line was made.
+    /// </summary>
     private bool IsCheckSkipped(int line, string check) =>
         _convertedText?.WordAt(line) is { } word && _convertedText.SkippedChecks.Contains((word, check));
 

@@ -24,13 +24,16 @@ internal static partial class InputFormat
         var candidates = FindCandidates(text.Length > CibText.MaxLength ? Head(text) : text).ToList();
         if (candidates.Count <= 1) return candidates is [var only] ? only.Kind : InputKind.Unknown;
 
-        var results =
-            candidates.ConvertAll(each => (each.Kind, ReadsComments: each.TreatsHashAsPrompt, Result: each.Parse()));
-        // The YAML parser accounts for every line, whereas the readers of scripts skip what they do not know.
+        var results = candidates.ConvertAll(each => (each.Kind, each.TreatsHashAsPrompt, Result: each.Parse()));
+        // A successful YAML parse is decisive, because that parser accounts for every line, whereas the readers of
+        // scripts skip what they do not know.
         if (results.Exists(each => each is { Kind: InputKind.Yaml, Result.IsParsed: true })) return InputKind.Yaml;
-        // Read '#' as a shell prompt only if no other candidate shows that it begins a comment.
-        if (results.Exists(each => !each.ReadsComments && TreatsHashAsComment(each.Kind, each.Result)))
-            results.RemoveAll(each => each.ReadsComments);
+        // A line such as "# pcs resource create" is either a comment, or a command after a root prompt, as guides write
+        // it. Drop the candidate that reads it as a command if another candidate shows that '#' begins comments.
+        var isHashComment =
+            results.Exists(each => !each.TreatsHashAsPrompt && TreatsHashAsComment(each.Kind, each.Result));
+        if (isHashComment) results.RemoveAll(each => each.TreatsHashAsPrompt);
+        // The format that finds the most resources wins. Among equals, one that parsed without a mistake wins.
         return results.MaxBy(each => (each.Result.ResourceCount, each.Result.IsParsed)).Kind;
     }
 
@@ -60,6 +63,7 @@ internal static partial class InputFormat
         var beginsWithTag = PastedText.ExtractXml(Head(text)).AsSpan().TrimStart() is ['<', ..];
         if (beginsWithTag) yield return new(InputKind.Xml, () => FormatParseResult.ForBrokenXml(content));
         if (YamlKey().IsMatch(content)) yield return new(InputKind.Yaml, () => FormatParseResult.ParseAsYaml(text));
+        // The file of another cluster manager competes as Unknown, with a result of no resources and not parsed.
         if (ForeignFormat.IsOfAnotherManager(content)) yield return new(InputKind.Unknown, () => default);
         var isWholeOutput = PcsConfig.IsCompleteOutput(withoutPrompts);
         if (isWholeOutput) yield return new(InputKind.PcsConfig, () => FormatParseResult.ParseAsPcsConfig(text));
@@ -68,7 +72,8 @@ internal static partial class InputFormat
         var script = beginsWithTag ? XmlComment().Replace(text, "") : text;
         var isPcsScript = PcsScript.Recognizes(script, includeCommented: false);
         if (isPcsScript) yield return new(InputKind.PcsScript, () => FormatParseResult.ParseAsPcsScript(text));
-        // Other formats have lines that begin like a statement of crm too, such as 'node ash' in an ha.cf.
+        // Other formats have lines that begin like a statement of crm too, such as 'node ash' in an ha.cf. So a text
+        // that is recognized as such a format counts as crm only if it also defines a primitive resource.
         var isCrmText = CrmText.Recognizes(content)
             && (FormatParseResult.HasPrimitive(content) || !ForeignFormat.IsKnown(content));
         if (isCrmText || CrmScript.Recognizes(script))
@@ -80,6 +85,8 @@ internal static partial class InputFormat
             yield return new(InputKind.Sbd, () => FormatParseResult.ParseAsSbd(withoutPrompts));
         if (BoothKey().IsMatch(withoutPrompts))
             yield return new(InputKind.Booth, () => FormatParseResult.ParseAsBooth(withoutPrompts));
+        // The last two candidates are the weakest, and so lose a tie: pcs commands that appear only after a '#', and an
+        // excerpt of the output of 'pcs config'.
         if (!isPcsScript && PcsScript.Recognizes(script, includeCommented: true))
             yield return new(
                 InputKind.PcsScript, () => FormatParseResult.ParseAsPcsScript(text), TreatsHashAsPrompt: true);
@@ -88,8 +95,10 @@ internal static partial class InputFormat
     }
 
     /// <summary>
-    /// Whether a trial shows that lines with '#' are comments, and not the commands of a guide. Guides quote the output
-    /// of pcs and parts of Corosync's files, and their prose may begin like a statement of crm.
+    /// Returns whether a candidate's parse result shows that the text is a real file, in which '#' begins a comment,
+    /// and not a guide, in which '#' is a shell prompt. The output of <c>pcs config</c> never shows that, because
+    /// guides quote it. Guides also quote parts of Corosync's files, and their prose may begin like a statement of crm,
+    /// so those formats must have parsed the text or found a resource in it.
     /// </summary>
     private static bool TreatsHashAsComment(InputKind kind, FormatParseResult result) => kind switch
     {
@@ -101,9 +110,14 @@ internal static partial class InputFormat
     [GeneratedRegex(XmlCommentPattern)]
     private static partial Regex XmlComment();
 
+    /// <summary>Matches a line that begins with '#', or an XML comment.</summary>
     [GeneratedRegex(@"^[ \t]*#.*|" + XmlCommentPattern, RegexOptions.Multiline)]
     private static partial Regex Comment();
 
+    /// <summary>
+    /// Matches a key that is typical of Ocf's YAML files: <c>key-file</c>, also in quotes or inside braces, or one of
+    /// four keys at the start of a line.
+    /// </summary>
     [GeneratedRegex(
         """(^|[{,])[ \t]*["']?key-file["']?[ \t]*:|^(nodes|cluster|ocf|steps):(\s|$)""", RegexOptions.Multiline)]
     private static partial Regex YamlKey();
@@ -117,6 +131,7 @@ internal static partial class InputFormat
     [GeneratedRegex(@"^[ \t]*(site|arbitrator)[ \t]*=", RegexOptions.Multiline)]
     private static partial Regex BoothKey();
 
+    /// <summary>A format of which the text shows a sign, and the function that tries to parse the text in it.</summary>
     /// <param name="TreatsHashAsPrompt">
     /// Whether this candidate treats a leading '#' as a shell prompt, and the rest of the line as a command.
     /// </param>

@@ -46,13 +46,13 @@ internal static class LockCommand
                 var lockMode = LockText.ParseMode(parsed.GetRequiredValue(mode));
                 var options = new LockOptions { Program = $"{commandWords[0]} (process {Environment.ProcessId})" };
                 // Limit the whole call, because the client also waits for its node, and would wait forever if none is
-                // started.
+                // started. The extra second lets the wait for the lock expire first, which gives the better message.
                 using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
                 if (seconds is { } limit)
                     timeout.CancelAfter(TimeSpan.FromSeconds(Math.Min(limit, MaxTimerSeconds) + 1));
+                // A lockspace is a separate namespace of locks. Null stands for the default one, cluster.Locks.
                 await using var lockspace = parsed.GetValue(space) is { } spaceName
-                    ? await TryOpenAsync(cluster, spaceName, timeout.Token)
-                        ?? await cluster.Locks.OpenSpaceAsync(spaceName, cancellation: timeout.Token)
+                    ? await OpenOrCreateAsync(cluster, spaceName, timeout.Token)
                     : null;
                 var locks = lockspace ?? (LockScope)cluster.Locks;
                 await using var hold = seconds is { } waitSeconds
@@ -80,11 +80,11 @@ internal static class LockCommand
             async (parsed, cluster, stop) =>
             {
                 await using var lockspace = parsed.GetValue(space) is { } spaceName
-                    ? await TryOpenAsync(cluster, spaceName, stop)
-                        ?? throw new RequestRefusedException(
-                            $"there is no lockspace '{spaceName}': see 'ocf lock spaces'")
+                    ? await OpenExistingAsync(cluster, spaceName, stop)
                     : null;
-                var count = await (lockspace ?? (LockScope)cluster.Locks).PurgeAsync(
+                var locks = lockspace ?? (LockScope)cluster.Locks;
+                // An empty name, node or program does not restrict which orphans are released.
+                var count = await locks.PurgeAsync(
                     parsed.GetValue(name) ?? "", parsed.GetValue(node) ?? "", parsed.GetValue(program) ?? "", stop);
                 terminal.Output.WriteLine($"{count} {(count == 1 ? "orphan" : "orphans")} released");
             });
@@ -93,6 +93,13 @@ internal static class LockCommand
         command.Add(program);
         return command;
     }
+
+    private static async Task<Lockspace> OpenOrCreateAsync(Cluster cluster, string name, CancellationToken stop) =>
+        await TryOpenAsync(cluster, name, stop) ?? await cluster.Locks.OpenSpaceAsync(name, cancellation: stop);
+
+    private static async Task<Lockspace> OpenExistingAsync(Cluster cluster, string spaceName, CancellationToken stop) =>
+        await TryOpenAsync(cluster, spaceName, stop)
+            ?? throw new RequestRefusedException($"there is no lockspace '{spaceName}': see 'ocf lock spaces'");
 
     /// <summary>
     /// Opens an existing lockspace, or returns null if there is none. If that is refused, it tries again as an

@@ -33,6 +33,7 @@ internal static class AttributeCommand
         var command = ClientCommand.Create(
             "attribute", "Show or set node attributes", [name, value], async (parsed, cluster, stop) =>
             {
+                // The owner is the node that has the attribute: the one given by --node, or else the local node.
                 var owner = parsed.GetValue(node) is { } nodeName
                     ? (await LocalNode.StatusAsync(parsed.GetValue<string?>("--socket"), stop))
                         .NormalizeNodeName(nodeName)
@@ -42,7 +43,8 @@ internal static class AttributeCommand
                 var newValue = parsed.GetValue(value);
                 if (parsed.GetValue(node) is null && newValue?.Split('=', 2) is [var key, var text])
                     await RejectPcsSyntaxAsync(attribute.Name, key, text, parsed.GetValue<string?>("--socket"), stop);
-                if (parsed.GetValue(dryRun) && (newValue is not null || parsed.GetValue(remove)))
+                var isChange = newValue is not null || parsed.GetValue(remove);
+                if (parsed.GetValue(dryRun) && isChange)
                 {
                     var label = $"attribute {attribute.Name} of {owner}";
                     var preview = await new Previews(label, parsed.GetValue<string?>("--socket"), terminal, stop)
@@ -84,26 +86,32 @@ internal static class AttributeCommand
     private static async Task ShowAsync(
         Cluster cluster, AttributeName attribute, Terminal terminal, CancellationToken stop)
     {
+        // Showing changes nothing, which the report of a --dry-run must say.
         terminal.DryRun.WouldChange = false;
+        var showsAll = attribute.Name == "";
         var printedNames = new HashSet<string>();
         foreach (var entry in await cluster.State.ListAsync(AttributeName.Prefix, stop))
         {
             if (AttributeName.Of(entry.Key) is not { } name || name.Owner != attribute.Owner) continue;
+            // Other scopes hold attributes that are not a node's, such as the states of tickets.
             if (name.Scope is not (AttributeName.Transient or AttributeName.Permanent)) continue;
-            if (attribute.Name != "" && name.Name != attribute.Name) continue;
+            if (!showsAll && name.Name != attribute.Name) continue;
             printedNames.Add(name.Name);
             var lifetimeNote = name.Scope == AttributeName.Transient ? " (until boot)" : "";
-            terminal.Output
-                .WriteLine(attribute.Name == "" ? $"{name.Name} = {entry.Value}{lifetimeNote}" : entry.Value);
+            terminal.Output.WriteLine(showsAll ? $"{name.Name} = {entry.Value}{lifetimeNote}" : entry.Value);
         }
 
         var running = await cluster.Configuration.GetAsync(stop);
         var nodes = Scenarios.ClusterFileReader.Read(running.File, fileName: "").Value?.Cluster.Nodes ?? [];
-        foreach (var (name, value) in nodes.Where(each => each.Name == attribute.Owner)
-            .SelectMany(each => each.Attributes))
-            if ((attribute.Name == "" || name == attribute.Name) && printedNames.Add(name))
-                terminal.Output.WriteLine(attribute.Name == "" ? $"{name} = {value} (cluster file)" : value);
-        if (printedNames.Count == 0 && attribute.Name != "")
+        var fileAttributes = nodes.Where(each => each.Name == attribute.Owner).SelectMany(each => each.Attributes);
+        foreach (var (name, value) in fileAttributes)
+        {
+            if (!showsAll && name != attribute.Name) continue;
+            var isFirstValue = printedNames.Add(name);
+            if (isFirstValue) terminal.Output.WriteLine(showsAll ? $"{name} = {value} (cluster file)" : value);
+        }
+
+        if (printedNames.Count == 0 && !showsAll)
             throw new CommandFailure(ExitCode.NoSuchObject, $"{attribute.Owner} has no attribute '{attribute.Name}'");
     }
 }

@@ -69,6 +69,10 @@ internal static class NodeCommand
         return command;
     }
 
+    /// <summary>
+    /// Parses a cluster file for the daemon. If the file is invalid, the result has no cluster, and its remarks say
+    /// why.
+    /// </summary>
     private static NodeSettings ReadSettings(byte[] bytes, string path)
     {
         var read = ClusterFileReader.Read(bytes, path);

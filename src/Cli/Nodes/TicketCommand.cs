@@ -8,6 +8,10 @@ namespace Ocf.Cli;
 /// <summary>
 /// <c>ocf ticket</c>: lists, grants and revokes this cluster's tickets, which let a resource run at only one site.
 /// </summary>
+/// <remarks>
+/// A ticket is either arbitrated or manual. Arbiters lease an arbitrated ticket to one site, so commands for it are
+/// sent to them. A manual ticket is only an attribute in this cluster's replicated state, which commands set or remove.
+/// </remarks>
 internal static class TicketCommand
 {
     /// <summary>The subcommands that change a ticket, and the state that each sets. Null removes the state.</summary>
@@ -34,25 +38,34 @@ internal static class TicketCommand
                 return;
             }
 
-            // Manual tickets are stored as attributes, with the ticket's name as their owner.
+            // A manual ticket is stored as an attribute, with the ticket's name as its owner.
             foreach (var entry in await cluster.State.ListAsync(AttributeName.Prefix, stop))
-                if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner)
-                    && arbitrated.All(each => each.Ticket != name.Owner))
+            {
+                if (AttributeName.Of(entry.Key) is not { } name) continue;
+                var isTicketState = name == AttributeName.Ticket(name.Owner);
+                if (isTicketState && arbitrated.All(each => each.Ticket != name.Owner))
                     terminal.Output.WriteLine($"{name.Owner} {entry.Value}");
+            }
         }));
         return command;
     }
 
+    /// <summary>
+    /// Creates the subcommand for one row of <see cref="Changes"/>. It represents the ticket by the attribute that
+    /// would store its state, whose <c>Owner</c> is the ticket's name.
+    /// </summary>
     private static Command CreateChangeCommand(string word, string? state, string description, Terminal terminal)
     {
         var name = new Argument<string>("TICKET") { Description = "As constraints of the cluster name it" };
         var dryRun = ChangeCommand.DryRunOption();
         var isGrant = state == AttributeName.Granted;
+        var isRevoke = state is null;
+        var isStandby = !isGrant && !isRevoke;
         var noWait = new Option<bool>("--no-wait") { Description = "End when the arbiters have stored the command" };
         var force = new Option<bool>("--force") { Description = "Do not check other sites before the first grant" };
         Option[] options = [dryRun];
         if (isGrant) options = [dryRun, noWait, force];
-        else if (state is null) options = [dryRun, noWait];
+        else if (isRevoke) options = [dryRun, noWait];
         return ClientCommand.Create(word, description, [name], async (parsed, cluster, stop) =>
         {
             var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
@@ -62,13 +75,15 @@ internal static class TicketCommand
             var label = $"{word} {ticket.Owner}";
             var socket = parsed.GetValue<string?>("--socket");
             var isArbitrated = (await tickets.ListAsync(stop)).Any(each => each.Ticket == ticket.Owner);
-            if (isArbitrated && !isGrant && state is not null)
+            if (isArbitrated && isStandby)
                 throw new CommandFailure(
                     ExitCode.Usage,
                     "an arbitrated ticket has no standby; 'ocf ticket revoke' stops its resources cleanly");
 
-            // Check the name, but allow revoking a held ticket that no constraint needs any more.
-            if (!isArbitrated && (state is not null || await cluster.State.GetAsync(ticket.Key, stop) is null))
+            // Check a manual ticket's name, but allow revoking a held ticket that no constraint needs any more.
+            var revokesHeldManualTicket =
+                !isArbitrated && isRevoke && await cluster.State.GetAsync(ticket.Key, stop) is not null;
+            if (!isArbitrated && !revokesHeldManualTicket)
                 await RequireTicketIsUsedAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Timeout, stop));
             if (parsed.GetValue(dryRun))
             {
@@ -91,12 +106,13 @@ internal static class TicketCommand
         async Task ConfirmAsync(ParseResult parsed, CancellationToken stop)
         {
             var ticket = AttributeName.Ticket(parsed.GetValue(name) ?? "");
-            if (parsed.GetValue(dryRun) || state is not null || !ticket.IsValid) return;
+            if (parsed.GetValue(dryRun) || !isRevoke || !ticket.IsValid) return;
             await new Previews($"{word} {ticket.Owner}", parsed.GetValue<string?>("--socket"), terminal, stop)
                 .ConfirmIfHarmfulAsync(new PreviewAttribute(ticket.Key, state));
         }
     }
 
+    /// <summary>Polls an arbitrated ticket until it has this state, or until the command times out.</summary>
     private static async Task AwaitStateAsync(ClusterTickets tickets, string id, string state, CancellationToken stop)
     {
         var detail = "see 'ocf ticket list'";

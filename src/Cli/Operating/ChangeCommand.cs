@@ -53,6 +53,7 @@ internal static class ChangeCommand
         if (kind.Action is OperatorAction.Leave or OperatorAction.Move) command.Add(force);
         command.SetAction(async (parsed, stop) =>
         {
+            // Returns null for an argument that this kind of command does not have.
             string? ValueIfAccepted(Argument<string?> argument) =>
                 arguments.Contains(argument) ? parsed.GetValue(argument) : null;
             var requested = new ClusterCommand(kind.Action, ValueIfAccepted(resource), ValueIfAccepted(node))
@@ -88,6 +89,7 @@ internal static class ChangeCommand
         requested = await ImpliedCommands.ResolveAsync(requested, socket, isDryRun, terminal, stop);
         var commands = await ImpliedCommands.ExpandAsync(requested, socket, stop);
         if (commands.Length == 0) terminal.Output.WriteLine($"{requested}: nothing to change");
+        // For the report of a dry run: nothing would change, unless the preview of a command below says otherwise.
         terminal.DryRun.WouldChange ??= false;
         ClusterStatus? lastStatus = null;
         foreach (var each in commands)
@@ -108,13 +110,15 @@ internal static class ChangeCommand
             if (each.Action == OperatorAction.ForcePromote)
                 Previews.Confirm(
                     $"{each}", ConsequencesOrThrow(each, await previews.GetAsync(ToPreviewRequest(each))), terminal);
+            // 'ocf node lock' makes a node leave the cluster. If that is the local node, no status follows.
             var stopsLocalNode = each.Action == OperatorAction.Lock && await IsLocalNodeAsync(each.Node, socket, stop);
             var outcome = await RunAsync(each, socket, stop);
             if (!stopsLocalNode) RequireStatus(each, outcome.Status);
             PrintOutcome(each, outcome, terminal);
             lastStatus = outcome.Status;
-            // A move without a target node was turned into a ban, which stays until it is cleared.
-            if (each.Action != requested.Action && each.Lifetime == TimeSpan.Zero)
+            // A move without a target node is sent as a ban. Without a lifetime, the ban stays until it is cleared.
+            var isMoveSentAsBan = each.Action != requested.Action;
+            if (isMoveSentAsBan && each.Lifetime == TimeSpan.Zero)
                 terminal.Error.WriteLine(
                     $"warning: {each.Resource} stays off {each.Node}, even if no other node is left, until "
                     + $"'ocf resource clear {each.Resource}'");
@@ -133,7 +137,8 @@ internal static class ChangeCommand
     public static void RequireStatus(ClusterCommand command, ClusterStatus? after)
     {
         if (command.NoWait || !CommandEffectCheck.NeedsCheck(command.Action)) return;
-        // An incomplete status is normal in release 0.1.0, which gathers the reports only on the coordinator.
+        // Accept an incomplete status from a node of release 0.1.0. That release gathers the members' reports only on
+        // the coordinator, so such a status is normal.
         if (after is { IsComplete: true } or { IsOfEarlierRelease: true }) return;
         var unreportedNodes =
             after?.Nodes.Where(each => each.IsMember && !each.HasReported).Select(each => each.Name).ToList();
@@ -145,9 +150,10 @@ internal static class ChangeCommand
     }
 
     /// <summary>
-    /// Returns the risks of putting a node that runs the kernel's DLM into maintenance. They are read from the status
-    /// and not from a dry run, because after a package upgrade the node still runs the earlier release. If the status
-    /// is unavailable, the command goes on and reports that fault itself.
+    /// Returns the risks of putting a node that runs the kernel's distributed lock manager (DLM) into maintenance. They
+    /// are derived from the status and not from a dry run, because after a package upgrade the node still runs the
+    /// earlier release, whose dry run may not report them. If the status is unavailable, this returns no risks, and
+    /// the command itself then reports the fault.
     /// </summary>
     private static async Task<Consequence[]> FindDlmRisksAsync(
         ClusterCommand command, string socket, CancellationToken stop)
@@ -178,8 +184,8 @@ internal static class ChangeCommand
     }
 
     /// <summary>
-    /// Returns whether the status shows that the commanded state was not reached. A command that does not wait has no
-    /// status, and only needs to be accepted.
+    /// Returns whether the status shows that the commanded state was not reached. Always false without a status, as for
+    /// a command that does not wait, and in the compatibility mode that treats an accepted command as a success.
     /// </summary>
     private static bool FallsShort(ClusterCommand command, ClusterStatus? after) =>
         after is not null && !CompatibilityMode.AcceptsUnreachedState
@@ -206,6 +212,7 @@ internal static class ChangeCommand
         }
     }
 
+    /// <summary>Returns the preview's consequences, or fails if the cluster would refuse the command.</summary>
     private static IReadOnlyList<Consequence> ConsequencesOrThrow(ClusterCommand requested, Previewed preview) =>
         preview.Objection == ""
             ? preview.Consequences
@@ -251,18 +258,29 @@ internal static class ChangeCommand
         // A restart fails if the resource does not run afterwards, because that is its only result. Other commands
         // leave a decision that stays in force.
         if (requested is { Action: OperatorAction.Restart, Resource: { } id }
-            && outcome is (_, { } status, { } obstacle)
-            && status.Resources.Any(each => each.IsPartOf(id) && !each.IsDisabled && !each.RunsOn.Any()))
-            throw new CommandFailure(ExitCode.NotReached, $"{requested}: it does not run: {obstacle}");
+            && outcome is { Status: { } status, Shortfall: { } obstacle })
+        {
+            var isAnyPartDown =
+                status.Resources.Any(each => each.IsPartOf(id) && !each.IsDisabled && !each.RunsOn.Any());
+            if (isAnyPartDown)
+                throw new CommandFailure(ExitCode.NotReached, $"{requested}: it does not run: {obstacle}");
+        }
+
         var result = "nothing to change";
         if (outcome.HasChanged)
             result = requested.NoWait || FallsShort(requested, outcome.Status) ? "accepted" : "done";
         // If the cluster chose the target of a switchover, name it.
         if (requested is { Action: OperatorAction.Switchover, Node: null, Resource: { } clone })
-            result += (from resource in outcome.Status?.Resources ?? []
-                    where resource.IsPartOf(clone)
-                    from primary in resource.CompetingInstances
-                    select $", {primary.Node} is the primary").FirstOrDefault();
+        {
+            // The competing instances of a promotable clone are the promoted ones.
+            var primaryNotes =
+                from resource in outcome.Status?.Resources ?? []
+                where resource.IsPartOf(clone)
+                from primary in resource.CompetingInstances
+                select $", {primary.Node} is the primary";
+            result += primaryNotes.FirstOrDefault();
+        }
+
         terminal.Output.WriteLine($"{requested}: {result}{(outcome.Shortfall is { } why ? $", but {why}" : "")}");
     }
 }

@@ -22,16 +22,19 @@ internal static class ImpliedCommands
     {
         var appliesToWholeGroup = command.Action is OperatorAction.Manage or OperatorAction.Unmanage;
         if (command.Resource is not { } name) return command;
-        if (!appliesToWholeGroup && ResourceTree.StripCloneSuffix(name) is null) return command;
+        var hasCloneSuffix = ResourceTree.StripCloneSuffix(name) is not null;
+        if (!appliesToWholeGroup && !hasCloneSuffix) return command;
         var status = await LocalNode.StatusAsync(socket, stop);
         var id = status.ResolveCloneName(name);
+        // A resource outside any group has its own id as its Group, so this is null unless the id names a group member.
         var member = status.Resources.FirstOrDefault(each => each.Id == id && each.Group != id);
         if (!appliesToWholeGroup || member is null) return command with { Resource = id };
         var otherMembers = string.Join(
             ", ", from each in status.Resources where each.Group == member.Group && each.Id != id select each.Id);
         var groupCommand = command with { Resource = member.Group };
         if (otherMembers == "") return groupCommand;
-        // Another administrator may be working on one of the others, which the cluster would now restart.
+        // Managing an unmanaged group needs confirmation: another administrator may be working on one of its other
+        // members, which the cluster would now restart.
         var isHarmful = command.Action == OperatorAction.Manage && !member.IsManaged && !isDryRun;
         var text =
             $"{command.Action.ToString().ToLowerInvariant()} the whole group {member.Group}, and so {otherMembers} too";
@@ -61,6 +64,7 @@ internal static class ImpliedCommands
             // Without a node, both move and ban mean a ban from the node on which the resource runs now.
             case { Action: OperatorAction.Move or OperatorAction.Ban, Resource: { } id, Node: null }:
                 var node = GetOnlyRunningNode(command, await GetResourcesAsync(id, socket, stop));
+                // IsMove makes the ban fail unless another node then runs the resource. A forced move is a plain ban.
                 var isMove = command is { Action: OperatorAction.Move, Force: false };
                 var ban = command with { Action = OperatorAction.Ban, Node = node, IsMove = isMove, Force = false };
                 if (isMove) await EnsureCanMoveAsync(command, ban, id, socket, stop);
@@ -104,6 +108,7 @@ internal static class ImpliedCommands
         var resources = await GetResourcesAsync(id, socket, stop);
         var steps = await LocalNode.CallAsync(
             socket, (cluster, cancellation) => cluster.Preview.CommandAsync(ban, cancellation), stop);
+        // The steps are what the cluster would do after the ban. A step elsewhere means that the resource would move.
         var actsOnOtherNode =
             steps.Any(step => step.Node != ban.Node && resources.Any(each => each.Id == step.Resource));
         if (!actsOnOtherNode)

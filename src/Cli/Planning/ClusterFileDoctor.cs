@@ -9,8 +9,8 @@ using static Ocf.Cli.ClusterFilePlaces;
 namespace Ocf.Cli;
 
 /// <summary>
-/// Finds mistakes in a <c>cluster.yaml</c>. Its resources and constraints get the same checks on the typed model as
-/// those of a CIB.
+/// Finds mistakes in a <c>cluster.yaml</c> for <c>ocf doctor</c>. Besides its own checks, it runs those for a Pacemaker
+/// configuration (CIB). These work on the typed model, a form of resources and constraints that both formats share.
 /// </summary>
 internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterConfiguration cluster)
 {
@@ -29,6 +29,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
         if (readResult.Value is { } valid && YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file)
         {
             var doctor = new ClusterFileDoctor(path, file, valid.Cluster);
+            // CheckAgents looks at what is installed on this machine, so it is skipped if the caller supplies tools.
             var agentFindings = tools is null ? doctor.CheckAgents() : [];
             findings =
             [
@@ -57,13 +58,23 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
                 $"let only one node wait, as with 'delay: {{{cluster.NameOf(members.Lowest)}: 5s}}' on the devices");
     }
 
-    private IEnumerable<Finding> CheckUnsafeSettings() =>
-        from setting in UnsafeSetting.FindAll(cluster)
-        where setting.Kind != UnsafeSetting.QuorumIgnored
-        let resource = setting.Resource is { } id ? FindResourceYaml(id) : null
-        let place = FindKeyPlace(resource?.Find("params") ?? file.Find(setting.Section), setting.Key) ?? resource?.Place
-        select Warning(place ?? FindKeyPlace(file, setting.Section), setting.Kind, setting.Problem, setting.Remedy);
+    private IEnumerable<Finding> CheckUnsafeSettings()
+    {
+        foreach (var setting in UnsafeSetting.FindAll(cluster))
+        {
+            // CheckQuorumPolicy reports this one, with its own remedy.
+            if (setting.Kind == UnsafeSetting.QuorumIgnored) continue;
+            var resourceYaml = setting.Resource is { } id ? FindResourceYaml(id) : null;
+            var containingMapping = resourceYaml?.Find("params") ?? file.Find(setting.Section);
+            // Point at the setting's key, or else at its resource, or else at its section of the file.
+            var place = FindKeyPlace(containingMapping, setting.Key)
+                ?? resourceYaml?.Place
+                ?? FindKeyPlace(file, setting.Section);
+            yield return Warning(place, setting.Kind, setting.Problem, setting.Remedy);
+        }
+    }
 
+    /// <summary>Checks the resource agents and fence devices against what is installed on this machine.</summary>
     private IEnumerable<Finding> CheckAgents()
     {
         const string remedy = "install it on each node, or correct its name";
@@ -141,8 +152,11 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     /// Whether the resource has settings under <c>watch</c>. The typed model lacks these settings, so its warning about
     /// a missing monitor must be dropped for such a resource.
     /// </summary>
-    private bool IsWatched(string id) =>
-        cluster.FindResource(id) is >= 0 and var index && cluster.Resources[index].IsWatched;
+    private bool IsWatched(string id)
+    {
+        var index = cluster.FindResource(id);
+        return index >= 0 && cluster.Resources[index].IsWatched;
+    }
 
     private YamlMapping? FindResourceYaml(string id) => _places.FindResource(id);
 

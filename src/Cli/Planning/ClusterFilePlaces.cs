@@ -5,7 +5,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary>Finds the place in a <c>cluster.yaml</c> from which a part of the typed model was read.</summary>
+/// <summary>
+/// Finds the place (line and column) in a <c>cluster.yaml</c> at which <c>ocf doctor</c> reports a mistake. The checks
+/// find mistakes in the typed model, a parsed form of the resources and constraints that has no positions.
+/// </summary>
 internal sealed class ClusterFilePlaces(YamlMapping file, ClusterConfiguration cluster)
 {
     /// <summary>The YAML definitions of the resources by id, including those of group members.</summary>
@@ -28,8 +31,8 @@ internal sealed class ClusterFilePlaces(YamlMapping file, ClusterConfiguration c
         (node as YamlMapping)?.Entries.FirstOrDefault(each => each.Key.Value == key)?.Key.Place;
 
     /// <summary>
-    /// Returns the YAML definition of a resource, or null. An instance of a globally unique clone, or a replica, has no
-    /// definition of its own, so that of its owner is returned.
+    /// Returns the YAML definition of a resource, or null. An instance of a globally unique clone, or a replica of a
+    /// bundle, is generated and has no definition of its own, so that of the clone or bundle (its owner) is returned.
     /// </summary>
     public YamlMapping? FindResource(string id)
     {
@@ -45,17 +48,23 @@ internal sealed class ClusterFilePlaces(YamlMapping file, ClusterConfiguration c
     /// </summary>
     public Place Locate(MistakeSite site)
     {
+        // A mistake without a resource is about an option of the cluster.
         if (site.Resource is not { } resource) return FindKeyPlace(file.Find("properties"), site.Option) ?? file.Place;
         var resourceYaml = FindResource(resource.IdInClusterFile) ?? FindResource(resource.FirstMember.Id);
         return FindConstraint(site, resource.IdInClusterFile)?.Place
             ?? FindKeyPlace(resourceYaml?.Find("params"), site.Parameter) ?? resourceYaml?.Place ?? file.Place;
     }
 
+    /// <summary>
+    /// Returns the last location constraint of the resource if the mistake is about a location, or else the last
+    /// colocation of the resource with the mistake's partner, which is the constraint's other resource. Null if none.
+    /// </summary>
     private YamlMapping? FindConstraint(MistakeSite site, string id)
     {
         if (site.Constraint is LocationConstraint) return _constraints[("location", id)].LastOrDefault();
         if (site.Partner?.IdInClusterFile is not { } partner) return null;
-        // One of the two resources may have thousands of colocations, so those of the other one are searched.
+        // Either resource's colocations contain the one that is sought. One of the two may have thousands, so search
+        // the shorter list.
         var candidates = new[] { id, partner }.Select(each => _constraints[("colocation", each)])
             .MinBy(found => found.Count());
         return candidates?.LastOrDefault(constraint =>

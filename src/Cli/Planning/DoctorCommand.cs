@@ -57,6 +57,7 @@ internal static class DoctorCommand
     private static IReadOnlyList<Finding> Examine(string[] paths, Terminal terminal)
     {
         var files = ClusterSource.ReadFiles(paths, terminal);
+        // MayBeYaml is also true for a text of unknown format. IsYaml accepts that only with a YAML file extension.
         if (files is [var (path, text)] && InputFormat.MayBeYaml(text) && IsYaml(path, text))
             return ClusterFileDoctor.Examine(path, text);
         var cib = CibFile.SelectFrom(files);

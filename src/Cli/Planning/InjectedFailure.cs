@@ -12,6 +12,10 @@ namespace Ocf.Cli;
 /// A simulated result of an operation, in the syntax of <c>crm_simulate</c>: <c>vip_monitor_10000@alice=7</c>. The
 /// interval is in milliseconds.
 /// </summary>
+/// <remarks>
+/// <c>Task</c> is Pacemaker's word for the agent's action, such as <c>monitor</c>. The result can be applied to the
+/// scheduler's input, which has the form of Pacemaker's status section, or to a forecast of an Ocf cluster.
+/// </remarks>
 internal sealed partial record InjectedFailure(string Resource, string Task, long IntervalMs, string Node, int ExitCode)
 {
     /// <summary>The OCF exit code for success.</summary>
@@ -47,8 +51,10 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
                 ?? throw new CommandFailure(Cli.ExitCode.NoSuchObject, $"there is no resource '{Resource}'");
         var history = record.Resources.FirstOrDefault(each => each.Id == Resource) ?? new ResourceRecord(
             Resource, definition.Class, definition.Provider, definition.Type, Container: null, Operations: []);
-        var updatedHistory = history with { Operations =
-            [.. history.Operations.Where(IsOtherOperation), CreateOperationRecord(input.Now, history)] };
+        // The injected result replaces any earlier one of the same action and interval.
+        var otherOperations = history.Operations.Where(IsOtherOperation);
+        var injectedOperation = CreateOperationRecord(input.Now, history);
+        var updatedHistory = history with { Operations = [.. otherOperations, injectedOperation] };
         var updatedRecord = record with
         {
             Resources = [.. record.Resources.Where(each => each.Id != Resource), updatedHistory],
@@ -83,7 +89,9 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
     private OperationRecord CreateOperationRecord(long now, ResourceRecord history)
     {
         var expectedCode = IsProbe ? NotRunningCode : SuccessCode;
+        // Call numbers order a resource's operations, so the highest number makes this one the latest.
         var nextCall = history.Operations.Select(each => each.Call).DefaultIfEmpty(0).Max() + 1;
+        // Pacemaker stores a resource's most recent failure under this id.
         return new(
             $"{Resource}_last_failure_0", Task, IntervalMs, ExitCode, expectedCode, OperationStatus.Done, nextCall, now,
             Digest: null, RestartDigest: null, RestartParameters: null, MigrateSource: null, MigrateTarget: null);
@@ -98,7 +106,9 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
         var id = $"{BaseResourceId}#{Task}_{IntervalMs}";
         var previousCount = record.Attributes.SelectMany(block => block.Values)
             .FirstOrDefault(pair => pair.Key == "fail-count-" + id).Value ?? "0";
-        var count = Task == "start" ? "INFINITY"
+        // A fail count has the syntax of a score, which Written.Score parses.
+        var count = Task == "start"
+            ? "INFINITY"
             : (Written.Score(previousCount) + 1).ToString(CultureInfo.InvariantCulture);
         return new AttributeBlock("injected", Score: 0, Rule: null,
         [

@@ -34,20 +34,23 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
     /// <summary>The longest time that a service may keep running after its ticket's arbiters are lost.</summary>
     public TimeSpan LongestLease => cluster.ArbitratedTickets.Select(each => each.Expire).DefaultIfEmpty().Max();
 
-    /// <summary>The longest time that arbiters may delay the first grant of a ticket.</summary>
+    /// <summary>
+    /// The longest time that arbiters may delay the first grant of a ticket. That is the reservation time: how long an
+    /// arbiter refuses the other sites after one site has renewed the ticket.
+    /// </summary>
     public TimeSpan LongestReservation =>
         cluster.ArbitratedTickets.Select(each => each.ReservationTime).DefaultIfEmpty().Max();
 
+    /// <summary>The devices of the quorum disk; empty if the cluster has none.</summary>
     public IReadOnlyList<string> Disks => cluster.Quorum.Disk?.Devices ?? [];
 
     /// <summary>Whether the cluster can split into two equal halves with no rule to break the tie.</summary>
-    public bool HasUndecidedTie => cluster.Quorum is { TwoNode: false, AutoTieBreaker: null, Witness: null }
-        && _electorate.PlugIn == "" && CanTie;
+    public bool HasUndecidedTie => !HasTieBreakingRule && CanTie;
 
     /// <summary>The members without which the others have no quorum.</summary>
-    public string[] CriticalNodes => cluster.MemberNodes.Count < 2 ? [] :
-        [.. cluster.MemberNodes.Select(node => node).Where(node => !SurvivesLossOf(NodeSet.Of(node)))
-            .Select(cluster.NameOf)];
+    public string[] CriticalNodes => cluster.MemberNodes.Count < 2
+        ? []
+        : cluster.MemberNodes.Where(node => !SurvivesLossOf(NodeSet.Of(node))).Select(cluster.NameOf);
 
     /// <summary>Advice on how to make the cluster survive a tie, or the loss of a critical node or site.</summary>
     public string Remedy
@@ -55,13 +58,20 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         get
         {
             if (!CanTie || cluster.Quorum.Witness is not null) return "spread the 'votes' evenly over the nodes";
+            // From here on, a tie is possible and there is no witness. HasRules thus means that auto-tie-breaker or
+            // last-man-standing is set.
             if (cluster.Quorum.HasRules) return $"{AddWitnessAdvice} in place of the other quorum rules";
             if (Sites.Count > 0) return "add an arbiter ('device' under 'quorum') at another site";
             if (cluster.MemberNodes.Count > 2) return $"{AddWitnessAdvice}, or write 'auto-tie-breaker: true' there";
+            // Do not advise 'two-node' with a watchdog: both halves would keep quorum, so neither would reset itself.
             if (cluster.Fencing.Any(device => device.Agent == FencingDevice.WatchdogAgent)) return AddWitnessAdvice;
             return $"{AddWitnessAdvice}, or write 'two-node: true' there";
         }
     }
+
+    /// <summary>Whether two-node, auto-tie-breaker, a witness or a tie-breaker plug-in is configured.</summary>
+    private bool HasTieBreakingRule =>
+        cluster.Quorum is not { TwoNode: false, AutoTieBreaker: null, Witness: null } || _electorate.PlugIn != "";
 
     /// <summary>
     /// Whether the votes can split into equal halves. With zones, only splits between whole sites are considered.
@@ -70,8 +80,10 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
     {
         get
         {
+            // Sites tie if the number of those that have votes is even.
             if (Sites.Count > 0) return Sites.Count(site => _electorate.CountVotes(site.Nodes) > 0) % 2 == 0;
-            // Collect twice the votes of every subset of the nodes. A tie is possible if one of these equals the total.
+            // A tie is possible if some subset of the nodes has exactly half of the votes. Collect the votes of every
+            // subset, doubled so that they can be compared with the total without a division.
             var doubledSubsetVotes = new HashSet<int> { 0 };
             foreach (var node in cluster.Nodes)
                 doubledSubsetVotes.UnionWith([.. doubledSubsetVotes.Select(sum => sum + 2 * node.Votes)]);
@@ -79,7 +91,10 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         }
     }
 
-    /// <summary>Whether the remaining members keep quorum when these nodes are lost.</summary>
+    /// <summary>
+    /// Whether the remaining members keep quorum when these nodes are lost. The default forecast assumes that the
+    /// witness, if there is one, can be reached.
+    /// </summary>
     public bool SurvivesLossOf(NodeSet lost) =>
         default(QuorumForecast).WouldHaveQuorum(cluster, cluster.MemberNodes - lost);
 
@@ -98,9 +113,11 @@ internal sealed class QuorumSurvey(ClusterConfiguration cluster)
         else if (firstCriticalVoter is not null)
             yield return ("nodes", "critical-voter", $"without {firstCriticalVoter} the other nodes have no quorum",
                 Remedy);
-        if (_electorate.Witness == WitnessScope.Ties && Sites.Count == 0 && !CanTie)
+        var witnessDecidesOnlyTies = _electorate.Witness == WitnessScope.Ties;
+        if (witnessDecidesOnlyTies && Sites.Count == 0 && !CanTie)
             yield return ("quorum", "idle-witness", $"{sizeText} never tie, so the witness decides nothing",
                 "remove it, or use an arbiter with 'algorithm: lms'");
+        // A vote needs a majority of the quorum disks, so two disks are less available than one.
         if (Disks.Count == 2)
             yield return ("quorum", "two-quorum-disks", "a vote needs both quorum disks", "list one or three");
         if (cluster.Quorum.Device?.Arbiter is not { } arbiter) yield break;

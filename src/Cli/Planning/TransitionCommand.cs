@@ -55,13 +55,13 @@ internal static class TransitionCommand
         command.SetAction(parsed =>
         {
             var source = parsed.GetValue(fileArgument) ?? parsed.GetValue(xmlFile);
-            var hasFile = source is not null;
-            if (hasFile == parsed.GetValue(live))
+            var hasExactlyOneSource = (source is not null) != parsed.GetValue(live);
+            if (!hasExactlyOneSource)
                 throw new CommandFailure(
                     ExitCode.Usage, "name either a file, as in 'ocf simulate cib.xml', or the running cluster with -L");
             if (parsed.GetValue(options.OverTime) && parsed.GetValue(format) == "dot")
                 throw new CommandFailure(ExitCode.Usage, "--over-time has no picture; choose -o text or -o json");
-            var overTimeSimulator = parsed.GetValue(options.OverTime) ? simulator ?? throw new TestbedNeeded() : null;
+            var overTimeSimulator = parsed.GetValue(options.OverTime) ? RequireSimulator(simulator) : null;
             if (source is null) RefuseCorosync(parsed.GetValue(options.Corosync));
             var (input, createCluster) = source is null
                 ? ReadFromNode(parsed.GetValue(socket), options.GetTime(parsed), terminal)
@@ -75,14 +75,25 @@ internal static class TransitionCommand
     }
 
     /// <summary>
-    /// Applies the constraints and events of the command line, plans, and runs the simulator if one is given.
-    /// <paramref name="createCluster"/> is called only if needed, because importing a CIB prints remarks of its own.
+    /// Returns the simulator. If this program has none, it throws the exception that makes <c>ocf-testbed</c> run the
+    /// command line instead.
     /// </summary>
+    private static EventSimulator RequireSimulator(EventSimulator? simulator) => simulator ?? throw new TestbedNeeded();
+
+    /// <summary>
+    /// Applies the constraints and events of the command line, plans, and runs the simulator if one is given.
+    /// </summary>
+    /// <remarks>
+    /// The cluster comes in two forms. <paramref name="input"/> is its state in the form of Pacemaker's scheduler.
+    /// <paramref name="createCluster"/> builds it as an Ocf configuration, which added constraints, forecasts and the
+    /// simulator need. It is called only on demand, because importing a CIB prints remarks of its own.
+    /// </remarks>
     private static (Schedule Schedule, ISimulationReport? Report) PlanWithEvents(
         SchedulerInput input, Func<HypotheticalCluster> createCluster, TransitionOptions options, ParseResult parsed,
         EventSimulator? overTimeSimulator)
     {
         var events = options.GetEvents(parsed).NormalizeNodeNames(input);
+        // Null until it is needed. GetCluster creates it once.
         var cluster = default(HypotheticalCluster);
         if (parsed.GetValue(options.Constraints) is [_, ..] added)
             (cluster, input) = createCluster().WithConstraints(added, input);
@@ -163,7 +174,9 @@ internal static class TransitionCommand
 
         RefuseCorosync(corosync);
         var cluster = ClusterSource.ReadYaml(path, text, terminal);
+        // A time of zero means that --set-datetime was not given.
         var date = time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time;
+        // A cluster file has no status, so assume that all nodes are up and that the resources have been started.
         return (Resources.ClusterDescription.Settled(cluster, date), () => HypotheticalCluster.Create(cluster));
 
         HypotheticalCluster Import()
@@ -173,12 +186,17 @@ internal static class TransitionCommand
         }
     }
 
+    /// <summary>Fails if <c>--corosync-conf</c> was given. It is called when the input is not a CIB.</summary>
     private static void RefuseCorosync(string? path)
     {
         if (path is not null)
             throw new CommandFailure(ExitCode.Usage, "--corosync-conf is for a CIB: this cluster has its own timing");
     }
 
+    /// <summary>
+    /// Reads a Pacemaker configuration as the scheduler's input, and prints warnings about it. If it has no status
+    /// section, all of its members are assumed to be online and to run nothing.
+    /// </summary>
     private static SchedulerInput ReadCib((string Path, string Text)[] files, long time, Terminal terminal)
     {
         var file = CibFile.SelectFrom(files);
@@ -190,6 +208,7 @@ internal static class TransitionCommand
                 $"{path}:{each.Line}: {(each.Impact == ImportImpact.Cosmetic ? "note" : "warning")}: {each.What}");
         try
         {
+            // The CIB of the running cluster was written by Ocf itself, so only a user's file is validated.
             var cib = path == RunningClusterLabel
                 ? CibReader.Read(file.Xml, time)
                 : CibReader.Read(file.Xml, time, validateStructure: true);

@@ -33,7 +33,8 @@ internal static class WhyCommand
         {
             // The node may be given as "NODE" or as "on NODE".
             var nodeWords = parsed.GetValue(node) ?? [];
-            if (nodeWords is [not "on", _])
+            var namesTwoNodes = nodeWords is [not "on", _];
+            if (namesTwoNodes)
                 throw new CommandFailure(ExitCode.Usage, "name one node, as in 'ocf why vip on alice'");
             var id = parsed.GetRequiredValue(resource);
             var nodeFilter = nodeWords.LastOrDefault();
@@ -72,24 +73,14 @@ internal static class WhyCommand
         var groupId = resource.Group;
         var localNode = status.Details.Node;
         var members = status.Resources.Where(each => each.Group == groupId).ToList();
-        var disabled = status.Facts.Disabled.Intersect(members.Select(each => each.Id).Prepend(groupId)).ToList();
-        foreach (var name in disabled)
-            writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' "
-                + (disabled.Count == 1 ? "lets it run" : "ends that"));
-
-        // A node of an earlier release does not report whether it is the group or its first member that is disabled.
-        var firstDisabled = members.FindIndex(each => each.IsDisabled);
-        if (disabled.Count == 0 && firstDisabled >= 0)
-        {
-            var name = members[firstDisabled].Id;
-            var caveat = firstDisabled > 0 || name == groupId ? "" : $", unless its group {groupId} is disabled";
-            writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' lets it run{caveat}");
-        }
+        WriteDisabled(status, groupId, members, writer);
 
         if (!resource.IsDisabled) WriteWait(status, resource, listsAllNodes: nodeFilter is null, writer);
+        // Mention any procedure (an operator command with several steps) that is still running.
         foreach (var notice in status.Facts.Notices)
             if (notice.IsOfKind(ProcedureDriver.UnderWayFinding) || notice.IsOfKind(ProcedureDriver.FinishingFinding))
                 writer.WriteLine(notice.Sentence);
+        // Places has one entry for each node, which says why the resource does or does not run there.
         if (status.Details.Places.Count == 0)
         {
             writer.WriteLine(
@@ -103,11 +94,34 @@ internal static class WhyCommand
                 writer.WriteLine($"{place.Node} {place.Text}{FormatScoreSuffix(place.Score)}");
     }
 
+    /// <summary>Prints which of a group and its members are disabled, and how to enable them.</summary>
+    private static void WriteDisabled(
+        ClusterStatus status, string groupId, List<ResourceSummary> members, TextWriter writer)
+    {
+        var groupAndMemberIds = members.Select(each => each.Id).Prepend(groupId);
+        var disabled = status.Facts.Disabled.Intersect(groupAndMemberIds).ToList();
+        foreach (var name in disabled)
+            writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' "
+                + (disabled.Count == 1 ? "lets it run" : "ends that"));
+
+        // A node of an earlier release sends no list of what is disabled, but only a flag for each resource. Disabling
+        // a group sets the flag of its first member, so that flag may mean either the member or the group.
+        var firstDisabled = members.FindIndex(each => each.IsDisabled);
+        if (disabled.Count == 0 && firstDisabled >= 0)
+        {
+            var name = members[firstDisabled].Id;
+            var mayBeWholeGroup = firstDisabled == 0 && name != groupId;
+            var caveat = mayBeWholeGroup ? $", unless its group {groupId} is disabled" : "";
+            writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' lets it run{caveat}");
+        }
+    }
+
     /// <summary>Prints what the resource is waiting for, and the commands that end the wait.</summary>
     private static void WriteWait(ClusterStatus status, ResourceSummary resource, bool listsAllNodes, TextWriter writer)
     {
         var waits = status.Details.Waits;
         var wait = waits.FirstOrDefault(each => each.Subject == resource.Group);
+        // The obstacle is why the resource cannot reach its desired state. It is empty if there is none.
         var reason = resource.Obstacle == "" ? wait?.Reason : resource.Obstacle;
         if (reason is null) return;
         writer.WriteLine($"{resource.Group}: {(listsAllNodes ? RemoveNodeExplanations(reason, status) : reason)}");
@@ -128,6 +142,10 @@ internal static class WhyCommand
         return reason.Replace($"{places}; ", "").Replace($": {places}", "");
     }
 
+    /// <summary>
+    /// Prints the starts, stops and moves that the cluster has recorded in its replicated state. Each recorded line has
+    /// the form "SECONDS ID ACTION NODE REASON", with the time in seconds since 1970.
+    /// </summary>
     private static async Task<int> WriteHistoryAsync(
         string? socket, ClusterStatus status, string subject, string? nodeFilter, TextWriter writer)
     {

@@ -13,15 +13,17 @@ internal static class QuorumText
         output.WriteLine($"Votes:      {report.PresentVotes} of {report.ExpectedVotes}");
         if (report.Witness is { } witness)
             output.WriteLine($"Witness:    {witnessKind} {witness.Name}: {FormatWitnessState(witness)}");
+        // Omit the heading of the last column if all of its cells are empty.
         var lossHeading = report.Nodes.Any(node => node.Loss != LossEffect.Unknown) ? "IF IT IS LOST" : "";
-        WriteTable(output, ["NODE", "VOTES", "STATE", lossHeading], report.Nodes.Select(node => new[]
+        var nodeRows = report.Nodes.Select(node =>
         {
-            node.Name, $"{node.Votes}",
-            (node.IsMember ? "member" : "absent") + (node.IsTieBreaker ? ", tie-breaker" : ""), DescribeLoss(node.Loss),
-        }));
-        if (report.Zones.Count > 0)
-            WriteTable(output, ["ZONE", "QUORUM", lossHeading], report.Zones.Select(
-                zone => new[] { zone.Name, zone.IsQuorate ? "yes" : "no", DescribeLoss(zone.Loss) }));
+            var state = (node.IsMember ? "member" : "absent") + (node.IsTieBreaker ? ", tie-breaker" : "");
+            return new[] { node.Name, $"{node.Votes}", state, DescribeLoss(node.Loss) };
+        });
+        WriteTable(output, ["NODE", "VOTES", "STATE", lossHeading], nodeRows);
+        var zoneRows =
+            report.Zones.Select(zone => new[] { zone.Name, zone.IsQuorate ? "yes" : "no", DescribeLoss(zone.Loss) });
+        if (report.Zones.Count > 0) WriteTable(output, ["ZONE", "QUORUM", lossHeading], zoneRows);
         if (report.Warnings.Count > 0) output.WriteLine();
         foreach (var warning in report.Warnings) output.WriteLine($"{report.Node} {warning}");
 

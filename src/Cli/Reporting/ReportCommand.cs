@@ -51,6 +51,8 @@ internal static class ReportCommand
                 await report.AddLogAsync(logFile, start);
                 if (!parsed.GetValue(all))
                     return Save(report.IsEmpty ? null : report.GetFiles(), report.MissingParts, path, terminal);
+                // Each other node runs 'ocf report' with these options. Paths are made absolute, because the remote
+                // login has a different working directory.
                 string[] logOptions = logFile is null ? ["--since", start] : ["--log", ToAbsolutePath(logFile)];
                 using var remote = new RemoteReports(
                     login ?? RemoteReports.DefaultLogin, ["--config", ToAbsolutePath(clusterFile), .. logOptions]);

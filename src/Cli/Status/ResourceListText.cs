@@ -24,7 +24,8 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
     {
         writer.WriteLine("Full List of Resources:");
         if (rows.Count == 0) WriteItem(depth: 0, "No resources");
-        // An obstacle is the reason why a resource cannot run. Each is printed once, under the first row that has it.
+        // An obstacle is the reason why a resource cannot run. Each is printed once, under the first row that has it,
+        // and not at all if the section of waits already gives the same reason for the same group.
         var shownAsWaits = waits.Select(wait => (wait.Subject, wait.Reason)).ToHashSet();
         var byObstacle = rows.Where(row => row.Resource.Obstacle != "")
             .Where(row => !shownAsWaits.Contains((row.Resource.Group, row.Resource.Obstacle)))
@@ -49,8 +50,9 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
         var clone = row.Resource.InClone;
         if (clone is not null && clone != previous?.Resource.InClone) WriteItem(depth: 0, FormatCloneHeading(clone));
         var depth = clone is null ? 0 : 1;
-        // The heading of an anonymous clone names its group already.
-        if (row.Group == "" || clone is { IsUnique: false }) return depth;
+        // An anonymous clone is one whose instances are interchangeable. Its heading names its group already.
+        var isInAnonymousClone = clone is { IsUnique: false };
+        if (row.Group == "" || isInAnonymousClone) return depth;
         if (row.Group != previous?.Group) WriteItem(depth, $"Resource Group: {row.Group}:");
         return depth + 1;
     }
@@ -58,6 +60,7 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
     private static string FormatCloneHeading(CloneSummary clone)
     {
         var promotable = clone.IsPromotable ? " (promotable)" : "";
+        // As in Pacemaker, a clone's id is that of its resource plus the suffix. Any other id is a bundle's.
         if (!clone.Id.EndsWith(CloneSuffix, StringComparison.Ordinal))
             return $"Container bundle set: {clone.Id}{promotable}:";
         var unique = clone.IsUnique ? " (unique)" : "";
@@ -68,6 +71,7 @@ internal sealed class ResourceListText(TextWriter writer, IReadOnlyList<WaitSumm
     {
         var indent = new string(' ', 6 + 2 * depth);
         writer.WriteLine(indent + resource.Obstacle);
+        // The first group is that of the row above.
         var others = rowsWithSameObstacle.Select(row => row.Resource.Group).Distinct().Skip(1).ToList();
         if (others.Count > 0) writer.WriteLine(indent + FormatSameFor(others));
     }

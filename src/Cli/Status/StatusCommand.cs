@@ -69,6 +69,7 @@ internal static class StatusCommand
     {
         // These ANSI sequences move the cursor home and erase the screen.
         var clearScreen = terminal.IsOutputInteractive ? "\e[H\e[J" : "";
+        // The status text (without its times) or the error message that was shown last.
         var lastOutput = "";
         while (!IsOutputClosed())
         {
@@ -111,13 +112,15 @@ internal static class StatusCommand
     }
 
     /// <summary>
-    /// Returns whether the reader of standard output has gone. .NET ignores a broken pipe, so a watch would otherwise
-    /// outlive a reader such as <c>grep -m1</c>.
+    /// Returns whether the reader of standard output (descriptor 1) has gone. .NET ignores a broken pipe, so a watch
+    /// would otherwise outlive a reader such as <c>grep -m1</c>. The poll requests no events, so it reports only an
+    /// error or a hang-up.
     /// </summary>
     private static bool IsOutputClosed() => Real.Libc.Poll([new() { Descriptor = 1 }], count: 1, milliseconds: 0) > 0;
 
     /// <summary>
-    /// Fetches the status, the attributes if requested, and the forecast of what the failure of each node would cost.
+    /// Fetches the status, the attributes if requested, and the survival forecast, which says for each node what
+    /// services its failure would cost. A node of an earlier release cannot give that forecast.
     /// </summary>
     private static async Task<ClusterStatus> ReadAsync(string? socket, Form display, CancellationToken stop)
     {
@@ -144,6 +147,7 @@ internal static class StatusCommand
         }
     }
 
+    /// <summary>Marks the survival forecast of every member as unknown, for the given reason.</summary>
     private static ClusterStatus WithUnknownSurvival(ClusterStatus status, string reason) => status with
     {
         Survival =
@@ -164,6 +168,7 @@ internal static class StatusCommand
         }
     }
 
+    /// <summary>Prints the status in the chosen format, and returns the exit code.</summary>
     private static int Write(ClusterStatus status, Form display, DateTimeOffset now, Terminal terminal)
     {
         switch (display.Format)
@@ -186,5 +191,6 @@ internal static class StatusCommand
         return ExitCode.Success;
     }
 
+    /// <summary>The output format and the optional sections that the command line has chosen.</summary>
     private sealed record Form(string Format, bool ShowsAttributes, bool ShowsCounters, bool IsFull);
 }

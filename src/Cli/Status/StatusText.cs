@@ -56,17 +56,18 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
     }
 
     /// <summary>
-    /// Prints the health level and an index of the problems, whose details follow in later sections. The failures of a
-    /// resource that is down are left out, because the section of failed actions lists them.
+    /// Prints the health level and an index of the problems, whose details follow in later sections. It leaves out the
+    /// findings that a node has reported, because the warnings list them. Without <c>--full</c> it also leaves out the
+    /// failures of a resource that is down, because the section of failed actions lists them.
     /// </summary>
     private void WriteHealth(HealthVerdict verdict)
     {
         var downResources = verdict.Findings.Where(each => each.Level == HealthLevel.Critical)
             .Select(each => each.Finding.Subject).ToHashSet();
+        bool IsFailureOfDownResource(Finding candidate) =>
+            candidate.IsOfKind(ResourceHealthEvaluator.Failed) && downResources.Contains(candidate.Subject);
         var findings = verdict.Findings.Where(each => !each.IsReported)
-            .Where(each =>
-                isFull || !(each.Finding.IsOfKind(ResourceHealthEvaluator.Failed)
-                    && downResources.Contains(each.Finding.Subject)))
+            .Where(each => isFull || !IsFailureOfDownResource(each.Finding))
             .Select(each => each.Text).Distinct().ToList();
         writer.WriteLine($"Health: {verdict.Level.ToLowerName()}");
         foreach (var finding in findings.Take(MaxListed)) WriteItem(finding);
@@ -80,16 +81,19 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         if (!status.Warnings.Any()) return;
         WriteTitle("WARNINGS");
         var allFindings = status.ToSnapshot().Findings;
-        // A node's own problem, such as "disk-low", may also be reported by its peers, as "peer-disk-low". Drop the
-        // peers' reports in that case.
+        // A node's own problem, such as "disk-low" reported by alice, may also be reported by its peers, as
+        // "peer-disk-low" with alice as the subject. Collect the code and subject of such duplicates, and drop them.
         var ownProblems = allFindings.Select(each => ($"peer-{each.Code}", each.Node)).ToHashSet();
         var findings = allFindings.Where(each => isFull || !ownProblems.Contains((each.Code, each.Subject)));
+        // Group by text. With --full the node is part of the key, so that each node's warning is printed separately.
         foreach (var group in findings.GroupBy(each => (isFull ? each.Node : "", each.Text)))
         {
             var first = group.First();
             WriteItem(first.Sentence);
             if (group.Skip(1).Any())
                 WriteDetail($"also on {string.Join(", ", group.Skip(1).Select(each => each.Node))}");
+            // FurtherRemedy is empty if the text includes the remedy. A finding of the kind Other was reported as plain
+            // text, and its remedy says only "see the text".
             if (first.FurtherRemedy != "" && !first.IsOfKind(LegacyFindingConverter.Other))
                 WriteDetail($"remedy: {first.FurtherRemedy}");
         }
@@ -121,10 +125,12 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         var coordinator = $"{status.Coordinator} (view {status.ViewName}) - {quorum}";
         WriteUnwrappedItem($"Current DC: {(status.Coordinator == "" ? "NONE" : coordinator)}");
         WriteItem($"Last updated: {HumanFormat.UnixTime(now.ToUnixTimeSeconds())} UTC on {status.Details.Node}");
-        if (status.Details is { ChangedAt: > 0 and var changed, ChangedBy: var by })
+        var changedAt = status.Details.ChangedAt;
+        if (changedAt > 0)
         {
+            var by = status.Details.ChangedBy;
             var author = by == "" ? "" : $" by {by}";
-            WriteItem($"Last change: {HumanFormat.UnixTime(changed)} UTC{author}");
+            WriteItem($"Last change: {HumanFormat.UnixTime(changedAt)} UTC{author}");
         }
 
         WriteItem($"{HumanFormat.Count(status.Nodes.Count, "node")} configured");
@@ -179,6 +185,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         if (status.Details.Waits.Count == 0) return;
         writer.WriteLine();
         WriteTitle("Waiting");
+        // Waits with the same reason and remedies are printed once. With --full each subject has its own item.
         var groupedWaits = status.Details.Waits.GroupBy(
             wait => (isFull ? wait.Subject : "", wait.Reason, string.Join('\n', wait.Remedies)));
         foreach (var group in groupedWaits)
@@ -197,6 +204,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         if (forecasts.Count == 0) return;
         writer.WriteLine();
         WriteTitle("If One Node Fails");
+        // Blanking the node's name makes equal forecasts of different nodes fall into one group.
         foreach (var group in forecasts.OrderByDescending(each => each.Verdict)
             .GroupBy(each => each with { Node = "" }))
         {
@@ -208,6 +216,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
             {
                 var lost = outage.Down.Concat(outage.WithoutPrimary.Select(id => $"the primary of {id}"))
                     .Take(MaxListed).ToList();
+                // Services is the total number of lost services, which may exceed the number that is listed.
                 var unlistedCount = outage.Services - lost.Count;
                 if (unlistedCount > 0) lost.Add(HumanFormat.Count(unlistedCount, "more service"));
                 WriteItem($"{nodes}: WOULD LOSE {string.Join(", ", lost)}: {outage.Reason}");
@@ -260,6 +269,7 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         if (status.Details.Fencing.Count == 0) return;
         writer.WriteLine();
         WriteTitle("Fencing History");
+        // The newest attempt comes first. A run of equal failures is printed as its newest attempt and a count.
         var attempts = status.Details.Fencing;
         for (var i = 0; i < attempts.Count; i++)
         {

@@ -17,15 +17,22 @@ public sealed record ClusterStatus(
 {
     internal const string PacemakerNotice = "Pacemaker manages resources and fences in this cluster; see crm_mon";
 
+    /// <summary>The release that "earlier release" and "legacy" refer to in this type.</summary>
     private const string LegacyVersion = "0.1.0";
 
     /// <summary>The node that answers, its view, fencing, bans and components.</summary>
     public StatusDetails Details { get; init; } = StatusDetails.Empty;
 
-    /// <summary>Empty unless the result of <see cref="Cluster.GetSurvivalAsync"/> was added.</summary>
+    /// <summary>
+    /// For each node, which services its failure would cost. Empty unless the result of
+    /// <see cref="Cluster.GetSurvivalAsync"/> was added.
+    /// </summary>
     internal IReadOnlyList<NodeSurvival> Survival { get; init; } = [];
 
-    /// <summary>The health facts. Empty unless the status was read by <see cref="GetWithFactsAsync"/>.</summary>
+    /// <summary>
+    /// The inputs of the health check beyond the plain status, such as notices and the states of databases. Empty
+    /// unless the status was read by <see cref="GetWithFactsAsync"/>.
+    /// </summary>
     internal HealthFacts Facts { get; init; } = HealthFacts.None;
 
     /// <summary>
@@ -86,7 +93,8 @@ public sealed record ClusterStatus(
         IsComplete && !Resources.Any(resource => resource.Instances.Any(instance => instance.State.IsChanging()));
 
     /// <summary>
-    /// The view as it is displayed: its epoch and, if the node reports it, its founder. Empty without a view.
+    /// The view as it is displayed: its epoch and, if the node reports it, its founder, which is the node that proposed
+    /// it. Empty without a view.
     /// </summary>
     internal string ViewName
     {
@@ -127,6 +135,7 @@ public sealed record ClusterStatus(
         var request = new GetHealthFacts(GetStatus.InteractiveTimeout, explain);
         try
         {
+            // A large answer arrives in several parts, which Join puts together.
             var (parts, quorumState) = await link.CallAsync<ClientAnswer>(request, cancellation).ConfigureAwait(false);
             var snapshot = ClusterSnapshot.Join(parts);
             return new ClusterStatus(
@@ -150,7 +159,8 @@ public sealed record ClusterStatus(
         var (nodes, resources, details) = StatusTold.Join(parts);
         var status = new ClusterStatus(quorumState.View, quorumState.IsQuorate, nodes, resources);
         if (details is not null) return status with { Details = details };
-        // Only a node of release 0.1.0 sends no details. They are filled in from its membership.
+        // Only a node of release 0.1.0 sends no details. It cannot explain a placement either. For any other request,
+        // the details are filled in from its membership.
         if (request.Explain != "") throw RequestRefusedException.ByEarlierRelease();
         try
         {
@@ -170,6 +180,7 @@ public sealed record ClusterStatus(
     private ClusterStatus WithLegacyDetails(Membership membership)
     {
         NodeSummary[] nodes = [.. Nodes.Select((node, position) => node with { Number = position })];
+        // Rebuild the view from the membership. The epoch in which each member joined (Born) is not known.
         Ocf.Nodes.Member[] members =
         [
             .. from member in membership.Members

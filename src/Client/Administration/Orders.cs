@@ -18,6 +18,8 @@ namespace Ocf.Client;
 public sealed class Orders : IOrders
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>How long <see cref="StopClusterAsync"/> waits for the local daemon's process to exit.</summary>
     private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
@@ -136,6 +138,7 @@ public sealed class Orders : IOrders
         try
         {
             var status = await GetStatusAsync(cancellation).ConfigureAwait(false);
+            // The shortfall is what the command did not achieve although the cluster has done all that it can.
             var shortfall = new StatusTold(status.Nodes, status.Resources, status.Details).ShortfallOf(order);
             return outcome with { Status = status, Shortfall = shortfall };
         }
@@ -167,10 +170,14 @@ public sealed class Orders : IOrders
         var answer = await SendOnceAsync(new StopCluster(timeout), timeout, cancellation).ConfigureAwait(false);
         ThrowIfNotDone(answer, mayHaveBeenExecuted: false);
 
-        // Until the local daemon has exited, 'systemctl start' does nothing.
-        for (var waited = TimeSpan.Zero; waited < ExitTimeout && Directory.Exists(daemonProcPath); waited +=
-            PollInterval)
+        // Wait until the local daemon has exited, because 'systemctl start' does nothing before that. Its directory
+        // under /proc exists for as long as it runs.
+        var waited = TimeSpan.Zero;
+        while (waited < ExitTimeout && Directory.Exists(daemonProcPath))
+        {
             await ClientEnvironment.DelayAsync(PollInterval, cancellation).ConfigureAwait(false);
+            waited += PollInterval;
+        }
     }
 
     /// <summary>
@@ -179,13 +186,16 @@ public sealed class Orders : IOrders
     /// </summary>
     private async Task<OrderGiven> AdaptToEarlierReleaseAsync(OrderGiven order, CancellationToken cancellation)
     {
+        // Only a leave, or a command with a lifetime, depends on those fields.
         if (order.Action != OperatorAction.Leave && order.Lifetime == TimeSpan.Zero) return order;
         var status = await GetStatusAsync(cancellation).ConfigureAwait(false);
         if (!status.IsOfEarlierRelease) return order;
         var name = order.Node == "" ? status.Details.Node : order.Node;
+        // This is null without a view, and zero if the node is not a member.
         var incarnation =
             status.Details.View?.Members.FirstOrDefault(each => status.NameOf(each.Node) == name).Incarnation;
-        // Such a node can carry out only an unforced leave, and needs the incarnation (Life) of the leaving node.
+        // A node of the earlier release can carry out only an unforced leave, and needs the incarnation (Life) of the
+        // leaving node.
         var isPlainLeave = order is { IsForced: false, Lifetime.Ticks: 0 };
         if (incarnation is > 0 && isPlainLeave) return order with { Life = incarnation.Value };
         throw RequestRefusedException.ByEarlierRelease();
@@ -226,20 +236,25 @@ public sealed class Orders : IOrders
     }
 
     /// <summary>Sends a command, and retries it until the timeout if the node ends before it answers.</summary>
+    /// <remarks>
+    /// The command carries a random deduplication key, its field <c>Once</c>, by which the cluster recognises a retry.
+    /// An empty key means that it has none. <c>IsRetry</c> is set once an attempt has gone unanswered, and so may have
+    /// been executed.
+    /// </remarks>
     /// <returns>False if the cluster was already in the requested state.</returns>
     private async Task<bool> SendCommandAsync(
         OperatorAction action, string subject, string? node, CancellationToken cancellation)
     {
-        // The last argument is a random deduplication key (Once), which lets the cluster recognise a retry.
-        var order = new OrderGiven(
-            action, node ?? "", subject, Patience, IsToBeCarriedOut: true, ClientEnvironment.NewUniqueName());
+        var deduplicationKey = ClientEnvironment.NewUniqueName();
+        var order = new OrderGiven(action, node ?? "", subject, Patience, IsToBeCarriedOut: true, deduplicationKey);
         var startedAt = ClientEnvironment.Timestamp;
         using var timeout = ClientEnvironment.CreateLinkedSource(cancellation);
         timeout.CancelAfter(Patience + AnswerGrace);
         try
         {
-            for (var remaining = Patience; remaining > TimeSpan.Zero; remaining =
-                Patience - ClientEnvironment.ElapsedSince(startedAt))
+            for (var remaining = Patience;
+                remaining > TimeSpan.Zero;
+                remaining = Patience - ClientEnvironment.ElapsedSince(startedAt))
             {
                 var answer =
                     await AttemptAsync(order with { Patience = remaining }, timeout.Token).ConfigureAwait(false);
@@ -289,14 +304,15 @@ public sealed class Orders : IOrders
         await connection.SendAsync(order, cancellation).ConfigureAwait(false);
         var response = await connection.ReadAsync(cancellation).ConfigureAwait(false);
         if (response?.Answer is OrderAnswered answer) return answer;
+        // A frozen node has not ended, but has stopped answering, so it may still carry the command out.
         if (connection.IsFrozen) throw new OutcomeUnknownException(connection.WhyUnanswered);
         return null;
     }
 
     /// <summary>
-    /// Throws the exception that matches the answer, unless the command was carried out.
-    /// <paramref name="mayHaveBeenExecuted"/>: whether even a refusal means an unknown outcome, as after an earlier
-    /// attempt.
+    /// Throws the exception that matches the answer, unless the command was carried out. If
+    /// <paramref name="mayHaveBeenExecuted"/> is true, as after an unanswered attempt, even a refusal is reported as an
+    /// unknown outcome.
     /// </summary>
     private static void ThrowIfNotDone(OrderAnswered answer, bool mayHaveBeenExecuted)
     {

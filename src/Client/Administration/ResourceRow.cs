@@ -10,7 +10,9 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
 {
     public ResourceSummary Resource => resource;
 
-    /// <summary>The resource's group, or empty if it is in none.</summary>
+    /// <summary>
+    /// The resource's group, or empty if it is in none. The status gives such a resource its own id as its group.
+    /// </summary>
     public string Group => resource.Group == resource.Id ? "" : resource.Group;
 
     /// <summary>The instance's node. Empty if the resource is active on no node that has reported.</summary>
@@ -27,10 +29,12 @@ internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource
 
     public bool IsFailed => activeInstance?.State is ResourceState.Failed or ResourceState.StopFailed;
 
+    /// <summary>Whether the instance's stop has failed, so that it may still be active.</summary>
     public bool IsBlocked => activeInstance?.State == ResourceState.StopFailed;
 
     public bool IsManaged => resource.IsManaged && !status.Nodes.Any(node => node.IsInMaintenance && node.Name == Node);
 
+    /// <summary>Whether no instance is active, and no node's report is missing that could show one.</summary>
     private bool IsKnownStopped =>
         ResourceHealthEvaluator.AreReportsComplete(status.Nodes)
             && resource.Instances.All(each => each.State == ResourceState.Stopped);

@@ -48,6 +48,7 @@ public sealed class ConfigurationClient : IConfigurationClient
         var answers =
             await CollectAnswersAsync<ChangeDecided>(request, options.Timeout, cancellation).ConfigureAwait(false);
         if (answers is [{ Outcome: not ChangeOutcome.Unknown } decision]) return decision;
+        // An answer with an unknown outcome gives its reason as the first objection. Otherwise no answer came.
         var reason = answers is [{ Objections: [var first, ..] }] ? first.Why : _link.WhyUnanswered;
         throw new OutcomeUnknownException($"the change may have been committed, or may yet be: {reason}");
     }
@@ -68,6 +69,7 @@ public sealed class ConfigurationClient : IConfigurationClient
             var remaining = timeout - ClientEnvironment.ElapsedSince(startedAt);
             try
             {
+                // A request needs a positive timeout, so the last one gets at least the reconnect delay.
                 var request = new GetConfiguration(revision, remaining > ReconnectDelay ? remaining : ReconnectDelay);
                 return await ReadRevisionAsync(request, cancellation).ConfigureAwait(false);
             }
@@ -105,7 +107,8 @@ public sealed class ConfigurationClient : IConfigurationClient
     }
 
     /// <summary>
-    /// Runs a procedure. Repeats the request if the node restarts meanwhile, which the change itself may cause.
+    /// Runs a procedure: a change of the cluster that the nodes carry out in several steps. Repeats the request if the
+    /// node restarts meanwhile, which the change itself may cause.
     /// </summary>
     internal async Task<ChangeDecided> RunProcedureAsync(RunProcedure request, CancellationToken cancellation)
     {
@@ -119,8 +122,10 @@ public sealed class ConfigurationClient : IConfigurationClient
                     request with { Timeout = remaining, By = $"{Environment.UserName}@{Environment.MachineName}" };
                 var answers =
                     await CollectAnswersAsync<ChangeDecided>(attempt, remaining, cancellation).ConfigureAwait(false);
-                // On a retry, keep trying for as long as the cluster reports that it is unavailable.
-                if (answers is [var decision] && !(isRetry && decision.Outcome == ChangeOutcome.Unavailable))
+                // There is no answer if the node has ended. After it has restarted, the cluster may be unavailable for
+                // a while, so a retry that gets that outcome is repeated too.
+                var isUnavailableOnRetry = isRetry && answers is [{ Outcome: ChangeOutcome.Unavailable }];
+                if (answers is [var decision] && !isUnavailableOnRetry)
                 {
                     // A refused retry does not show that the earlier attempt had no effect.
                     var isInDoubt = isRetry && !request.IsDryRun && decision.Outcome == ChangeOutcome.Refused;
@@ -156,6 +161,7 @@ public sealed class ConfigurationClient : IConfigurationClient
         var parts =
             await CollectAnswersAsync<ConfigurationTold>(request, request.Timeout, cancellation).ConfigureAwait(false);
         if (parts is not [var first, ..]) throw new NodeUnavailableException(_link.WhyUnanswered);
+        // The file arrives in chunks, one in each answer.
         return new ConfigurationRevision(first.Revision, [.. parts.SelectMany(each => each.Part.Bytes.ToArray())])
         {
             Obstacle = first.Obstacle == "" ? null : first.Obstacle,

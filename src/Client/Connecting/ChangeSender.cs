@@ -13,6 +13,7 @@ internal delegate ClientRequest ChangeRequestFactory(SessionSequence? session, T
 /// </summary>
 internal enum SessionScope
 {
+    /// <summary>For the replicated keys.</summary>
     Cluster,
 
     /// <summary>For keys under <c>local/</c>.</summary>
@@ -27,6 +28,11 @@ internal enum SessionScope
 /// of sessions, one for each concurrent change, and reuses the most recent one first, because that is the last to
 /// expire.
 /// </summary>
+/// <remarks>
+/// A session is a random id that the cluster remembers, with a sequence number that grows with each change. A retry
+/// carries the same pair, so the cluster applies it only once. A session is idle when its last change has a definite
+/// result. A change is in doubt when an attempt has got no result, and so may have taken effect.
+/// </remarks>
 internal sealed class ChangeSender(INodeLink link, SessionScope scope)
 {
     /// <summary>
@@ -49,11 +55,13 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
         using var deadline = ClientEnvironment.CreateLinkedSource(cancellation);
         deadline.CancelAfter(timeout);
         var nodeTimeout = timeout * NodeShare;
+        // The error of the latest attempt, if that attempt found no node.
         NodeUnavailableException? unavailable = null;
         try
         {
-            for (var remaining = nodeTimeout; remaining > TimeSpan.Zero; remaining =
-                nodeTimeout - ClientEnvironment.ElapsedSince(startedAt))
+            for (var remaining = nodeTimeout;
+                remaining > TimeSpan.Zero;
+                remaining = nodeTimeout - ClientEnvironment.ElapsedSince(startedAt))
             {
                 try
                 {
@@ -82,10 +90,12 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
         }
         catch (OperationCanceledException)
         {
+            // Unless the caller has cancelled, this is the timeout, which is handled below.
             cancellation.ThrowIfCancellationRequested();
         }
 
         if (unavailable is not null && !retry.IsInDoubt) throw unavailable;
+        // This is "unknown" if the change is in doubt, and otherwise "unavailable".
         return retry.AtTimeout;
     }
 
@@ -103,8 +113,8 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
         }
         finally
         {
-            // Pool the connection only if its session is idle, which means that no call is open, and has been used more
-            // than once, because many clients make only one change.
+            // Pool the connection only if the change has a definite result, so that no call is open on it. Also require
+            // that it was not the session's first change, because many clients make only one.
             var isWorthPooling = retry.Idle is { Sequence: > 1 };
             if (!isWorthPooling || !_connections.TryReturn(connection)) connection.Dispose();
         }
@@ -122,8 +132,8 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
             var response = await connection.ReadAnyAsync(cancellation).ConfigureAwait(false);
             if (response is null or { Status: ClientStatus.Lost }) return null;
             // A node of an earlier release finds the request invalid, and gets the change without a session.
-            if (response.Status != ClientStatus.Invalid
-                && Connection.EnsureAccepted(response)?.Answer is ClientSessionOpened opened)
+            var supportsSessions = response.Status != ClientStatus.Invalid;
+            if (supportsSessions && Connection.EnsureAccepted(response)?.Answer is ClientSessionOpened opened)
                 retry.OnOpened(opened, ClientEnvironment.NewRandomNumber());
         }
 
@@ -136,6 +146,7 @@ internal sealed class ChangeSender(INodeLink link, SessionScope scope)
         }
         catch (OperationCanceledException)
         {
+            // The change may have been sent, so record an attempt without an answer, which puts it in doubt.
             retry.OnAttempt(answer: null);
             throw;
         }

@@ -7,6 +7,11 @@ using Ocf.Plugins;
 namespace Ocf.Client;
 
 /// <summary>One connection to the node on this machine. It encodes requests into frames, and decodes answers.</summary>
+/// <remarks>
+/// A frame is a header with a length, followed by one message. A call is one request and its answers; several calls may
+/// share the connection, and their numbers tell them apart. A node is frozen if its socket is open but it does not
+/// answer in time, as when its process is stopped.
+/// </remarks>
 internal sealed class Connection : IDisposable
 {
     /// <summary>The kernel's limit for the address of a Unix socket.</summary>
@@ -18,7 +23,7 @@ internal sealed class Connection : IDisposable
     private FreezeWatch? _freezeWatch;
     private volatile bool _isFrozen;
 
-    // Bytes that have been received but not yet parsed. Only one reader at a time may use them.
+    // The bytes from _begin up to _end have been received but not yet parsed. Only one reader at a time may use them.
     private byte[] _buffer = new byte[512];
     private int _begin;
     private int _end;
@@ -39,7 +44,10 @@ internal sealed class Connection : IDisposable
     /// <summary>Whether a read blocks the calling thread while it waits, so that it needs no thread pool.</summary>
     public bool BlocksOnRead { get; set; }
 
-    /// <summary>Lets a requesting thread take over the pending read. Null before <see cref="LendReader"/>.</summary>
+    /// <summary>
+    /// Lets a thread that sends a request take over the pending read, and read the answer itself. That is faster than
+    /// delivery through the thread pool. Null before <see cref="LendReader"/>.
+    /// </summary>
     public ReaderLoan? Reader { get; private set; }
 
     /// <summary>The length in bytes of the last answer read.</summary>
@@ -144,6 +152,7 @@ internal sealed class Connection : IDisposable
         try
         {
             var header = await ReadAsync(ClientFrames.HeaderLength, cancellation).ConfigureAwait(false);
+            // A header with an impossible length is treated as the end of the connection.
             if (ClientFrames.LengthOf(header.Span, ClientFrames.MaxTold) is not { } length) return null;
             var frame = await ReadAsync(length, cancellation).ConfigureAwait(false);
             LastLength = length;
@@ -159,7 +168,8 @@ internal sealed class Connection : IDisposable
 
     /// <summary>
     /// Checks that the node recognises retries. A node of an earlier release would ignore the field that marks a retry,
-    /// and treat the request as new.
+    /// and treat the request as new. The check sends a request that such a node does not know, and ignores the session
+    /// that it opens.
     /// </summary>
     /// <exception cref="OutcomeUnknownException">The node does not answer a request of protocol level 3.</exception>
     public async Task EnsureSafeRetryAsync(CancellationToken cancellation)
@@ -211,10 +221,15 @@ internal sealed class Connection : IDisposable
             _begin = 0;
             _end = unread;
 
+            // In blocking mode, wait for data on this thread, so that the read below completes at once.
             while (BlocksOnRead && !_transport.Poll(Timeout.Infinite)) cancellation.ThrowIfCancellationRequested();
-            // Wait through the loan, so that a requesting thread can take over, unless data is known to be there.
-            if (Reader is not null && !(mayHaveMore && _transport.Poll(0)))
-                await Reader.WhenReadableAsync().WaitAsync(cancellation).ConfigureAwait(false);
+            if (Reader is not null)
+            {
+                // Unless data is already waiting, wait through Reader, so that a requesting thread can take over.
+                var isDataWaiting = mayHaveMore && _transport.Poll(0);
+                if (!isDataWaiting) await Reader.WhenReadableAsync().WaitAsync(cancellation).ConfigureAwait(false);
+            }
+
             _end += await _transport.ReadAsync(_buffer.AsMemory(_end), cancellation).ConfigureAwait(false);
         }
 

@@ -3,6 +3,11 @@ using Ocf.Hosting;
 namespace Ocf.Client;
 
 /// <summary>Opens the connections of a <see cref="Cluster"/>, applying the timeouts in its options.</summary>
+/// <remarks>
+/// A node is missing if nothing accepts connections on its socket. It is frozen if it does not answer in time, as when
+/// its process is stopped. A probe is a small request that tests whether it answers. Here a "limit" is how long a call
+/// keeps trying to reach a missing node, and a "timeout" is how long a node may be silent before it counts as frozen.
+/// </remarks>
 internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer dial)
 {
     private static readonly TimeSpan MinRetryDelay = TimeSpan.FromMilliseconds(50);
@@ -10,6 +15,8 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
     private static readonly TimeSpan MinDefaultSessionTimeout = TimeSpan.FromSeconds(3);
 
     private readonly NodeProbe _probe = new(dial);
+
+    /// <summary>The timeout of long-lived connections.</summary>
     private readonly TimeSpan _sessionTimeout =
         options.SessionTimeout ?? Max(options.RequestTimeout, MinDefaultSessionTimeout);
 
@@ -31,10 +38,17 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
 
     /// <summary>
     /// How long a call without its own timeout waits for a missing node. By default there is no limit, so that a client
-    /// may start before its node. See <see cref="ClusterOptions.ConnectTimeout"/>.
+    /// may start before its node. <see cref="ClusterOptions.ConnectTimeout"/> always sets a limit. A request timeout
+    /// that the user has set is the limit only while the node is not known, because the socket path may then be wrong.
     /// </summary>
-    public TimeSpan WaitLimit =>
-        options.ConnectTimeout is null && (IsNodeKnown || !options.HasRequestTimeout) ? TimeSpan.MaxValue : QueryLimit;
+    public TimeSpan WaitLimit
+    {
+        get
+        {
+            if (options.ConnectTimeout is not null) return QueryLimit;
+            return IsNodeKnown || !options.HasRequestTimeout ? TimeSpan.MaxValue : QueryLimit;
+        }
+    }
 
     /// <summary>
     /// Whether a node is known to run here or to be installed here, so that the socket path is not simply wrong.
@@ -45,7 +59,8 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
     public static TimeSpan NextRetryDelay(TimeSpan delay) => Min(Max(delay * 2, MinRetryDelay), MaxRetryDelay);
 
     /// <summary>
-    /// Returns how long a call waits for a missing node, given how long it is willing to wait for other clients.
+    /// Returns how long a call waits for a missing node. <paramref name="wait"/> is the call's own timeout, such as how
+    /// long it waits for another client to release a lock.
     /// </summary>
     public TimeSpan GetConnectLimit(TimeSpan wait)
     {
@@ -60,7 +75,8 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
 
     /// <summary>
     /// Opens a connection for a command that has its own timeout. A running node answers when that expires, with the
-    /// reason.
+    /// reason, so a longer silence means that it is frozen. The connection therefore gets the command's timeout, but
+    /// at least <see cref="MinDefaultSessionTimeout"/>, and never more than the request timeout.
     /// </summary>
     public Task<Connection> OpenAsync(TimeSpan timeout, CancellationToken cancellation) =>
         ConnectAsync(Min(options.RequestTimeout, Max(timeout, MinDefaultSessionTimeout)), cancellation);
@@ -89,6 +105,7 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
             catch (NodeUnavailableException)
                 when (limit - ClientEnvironment.ElapsedSince(startedAt) is { Ticks: > 0 } remaining)
             {
+                // Some of the limit remains, so try again. Shorten the delay to what remains, down to the minimum.
                 await ClientEnvironment.DelayAsync(Min(delay, Max(remaining, MinRetryDelay)), cancellation)
                     .ConfigureAwait(false);
             }
@@ -114,7 +131,8 @@ internal sealed class NodeConnector(ClusterOptions options, Codec? codec, Dialer
         catch (OperationCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
-            // The node's backlog of unaccepted connections stayed full.
+            // The timeout has expired while connecting: the node's backlog of unaccepted connections stayed full, so
+            // the node exists but is frozen.
             _probe.OnFrozen();
             throw new NodeUnavailableException(Connection.DescribeFreeze(path));
         }

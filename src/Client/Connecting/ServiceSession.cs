@@ -10,6 +10,11 @@ namespace Ocf.Client;
 /// A client's session with a barrier, voting group or queue. It has one connection, which carries the join and all
 /// later requests.
 /// </summary>
+/// <remarks>
+/// A call is one request and its answers, which carry the call's number. The join is the first call, and its answers
+/// are the session's notifications. A background task reads the connection, and puts each answer into its call's
+/// channel. The session ends with the last answer to the join, with the connection, or by disposal.
+/// </remarks>
 internal sealed class ServiceSession : IAsyncDisposable
 {
     /// <summary>The call number of the join, which stays open for the whole session.</summary>
@@ -27,7 +32,11 @@ internal sealed class ServiceSession : IAsyncDisposable
 
     // The set of unanswered calls whose request an earlier release may not know. The values are unused.
     private readonly ConcurrentDictionary<ulong, bool> _optionalCalls = new();
+
+    // The unread answers to the join, after the first.
     private readonly Channel<Message> _joinAnswers;
+
+    // Held from the numbering of a call until it is sent, so that calls reach the node in numerical order.
     private readonly SemaphoreSlim _sendLock = new(1);
     private readonly Task _receiving;
 
@@ -44,7 +53,7 @@ internal sealed class ServiceSession : IAsyncDisposable
         _receiving = ReceiveAsync();
     }
 
-    /// <summary>The answer to the join.</summary>
+    /// <summary>The first answer to the join.</summary>
     public Message JoinAnswer { get; }
 
     public Connection Connection => _connection;
@@ -61,7 +70,10 @@ internal sealed class ServiceSession : IAsyncDisposable
             {
                 await connection.SendAsync(join, cancellation, JoinCall).ConfigureAwait(false);
                 var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
-                if (answer is not (null or ProgramRefused { Reason: RefusalReason.TryAgain or RefusalReason.Lost }))
+                // Try again if the node has ended (no answer), or cannot accept the join just now.
+                var isTemporaryRefusal =
+                    answer is ProgramRefused { Reason: RefusalReason.TryAgain or RefusalReason.Lost };
+                if (answer is not null && !isTemporaryRefusal)
                 {
                     session = new ServiceSession(connection, ThrowIfRefused(answer));
                     return session;
@@ -137,6 +149,7 @@ internal sealed class ServiceSession : IAsyncDisposable
     /// </summary>
     private static async Task LeaveAsync(Connection connection)
     {
+        // A null request cancels the call, and cancelling the join is how a client leaves.
         await connection.SendAsync(request: null, cancellation: default, JoinCall).ConfigureAwait(false);
         connection.Dispose();
     }
@@ -148,6 +161,7 @@ internal sealed class ServiceSession : IAsyncDisposable
         _ => answer,
     };
 
+    /// <summary>Creates the channel for a call's answers. It is closed at once if the session has ended.</summary>
     private Channel<Message> OpenCall(ulong call)
     {
         var answers = System.Threading.Channels.Channel.CreateBounded<Message>(MaxUnreadAnswers);
@@ -190,16 +204,18 @@ internal sealed class ServiceSession : IAsyncDisposable
             while (_finalAnswer is null
                 && await _connection.ReadAnyAsync(default).ConfigureAwait(false) is { } response)
             {
-                // A node cannot report the call number of a request that it cannot decode, but it refuses such requests
-                // in order.
-                if (response is { Call: 0, Status: ClientStatus.Invalid } && !_optionalCalls.IsEmpty)
+                // A node of an earlier release refuses a request that it cannot decode with the call number zero. It
+                // refuses such requests in order, so the refusal belongs to the oldest unanswered optional call.
+                var isUndecodable = response is { Call: 0, Status: ClientStatus.Invalid };
+                if (isUndecodable && !_optionalCalls.IsEmpty)
                     response = response with { Call = _optionalCalls.Keys.Min() };
                 _optionalCalls.TryRemove(response.Call, out _);
                 var answer = response.Answer ?? ToRefusal(response);
                 // The last answer to the join ends the session, and so does a refusal without a call number (zero).
-                if (response is { Call: <= JoinCall, IsLast: true }) _finalAnswer = answer;
+                if (response is { Call: 0 or JoinCall, IsLast: true }) _finalAnswer = answer;
                 if (!_openCalls.TryGetValue(response.Call, out var answers)) continue;
                 if (response.IsLast) _openCalls.TryRemove(response.Call, out _);
+                // If the channel is full, close it, so that its reader finds the call lost.
                 if (!answers.Writer.TryWrite(answer)) answers.Writer.TryComplete();
             }
         }

@@ -17,8 +17,8 @@ public sealed class Topic : ITopic
     private readonly ClusterState _state;
     private readonly string _name;
 
-    // Identifies the topic that this handle has opened, even after it is unlinked. If null, the handle refers to
-    // whichever topic has the name at the time of each request.
+    // The topic's generation tells apart the topics that have had this name, because UnlinkAsync gives the name to a
+    // new one. If null, the handle refers to whichever topic has the name at the time of each request.
     private readonly ulong? _generation;
 
     internal Topic(ClusterState state, string name, ulong? generation = null)
@@ -36,6 +36,7 @@ public sealed class Topic : ITopic
     public async Task<Topic> OpenAsync(CancellationToken cancellation = default)
     {
         if (_generation is not null) return this;
+        // Bind returns the current generation.
         var generation = await ExecuteWithRetryAsync(TopicAct.Bind, cursor: "", number: null, cancellation)
             .ConfigureAwait(false);
         return new Topic(_state, _name, generation);
@@ -83,6 +84,7 @@ public sealed class Topic : ITopic
                 _generation,
                 bytes, news.Reference, session),
             cancellation).ConfigureAwait(false);
+        // For a published event, the result's Revision field holds the event's number.
         if (result.Outcome == StateOutcome.Done) return result.Revision;
         throw new RequestRefusedException(
             $"there is no topic '{_name}'; an administrator makes it with 'ocf event create'")
@@ -142,6 +144,7 @@ public sealed class Topic : ITopic
         foreach (var topic in otherTopics.Prepend(this))
         {
             var openTopic = await topic.OpenAsync(cancellation).ConfigureAwait(false);
+            // Open resolves the cursor, or the requested position, into the event number after which to read.
             var startAfter = await openTopic.ExecuteWithRetryAsync(
                 TopicAct.Open, subscription.Cursor, subscription.After, cancellation)
                 .ConfigureAwait(false);
@@ -149,7 +152,9 @@ public sealed class Topic : ITopic
             positions.Add(new TopicPlace(openTopic._name, startAfter, openTopic._generation));
         }
 
-        // The topics were opened one after another. Start at a revision from which none of them has a gap.
+        // A reader of new events only starts at the current end of each topic. Those ends were read one after another,
+        // so an event published meanwhile would be delivered for an earlier topic but not for a later one. Skipping
+        // all events up to the current revision gives the topics a common start. Zero skips nothing.
         var readsOnlyNewEvents = subscription is { After: null, Cursor: "" };
         var startRevision = readsOnlyNewEvents && positions.Count > 1
             ? await _state.GetRevisionAsync(cancellation).ConfigureAwait(false)
@@ -182,11 +187,14 @@ public sealed class Topic : ITopic
             while (await ReadBatchAsync(connection, subscription, positions, cancellation).ConfigureAwait(false)
                 is { } response)
             {
+                // IsLeaving means that the local node is leaving the cluster. Stop, or reconnect when it is back.
                 if (response.IsLeaving && subscription.EndsWithNode) yield break;
                 if (response.IsLeaving) break;
+                // A batch has the events of one topic. Place is that topic's index in positions.
                 var i = response.Place;
                 positions[i] = positions[i] with { After = response.Last };
                 missed[i] += response.Lost;
+                // An event's Id is the revision that published it.
                 foreach (var next in response.Events.Where(each => each.Id > startRevision))
                 {
                     var (number, text, subject, priority, publisher, node, unixSeconds, id, reference, bytes) = next;
@@ -241,6 +249,7 @@ public sealed class Topic : ITopic
                     answerCount = node.AnswerCount;
                     silentSince = ClientEnvironment.Timestamp;
                 }
+                // An attempt ends after NodeShare (90%) of its timeout, so give up at that share of the limit.
                 else if (ClientEnvironment.ElapsedSince(silentSince) / ChangeSender.NodeShare >= node.WaitLimit)
                 {
                     if (fault is NodeUnavailableException unavailable) throw unavailable;
