@@ -185,17 +185,17 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
     {
         var file = world.Files[(int)decided.Revision];
         var isReallyDone = goal.Kind == ProcedureKind.RotateKey
-            ? IsOldKeyRetired(file, goal, decided)
+            ? IsOldKeyRetired(file.AllNodes, goal, decided)
             : file.AllNodes.Contains(node) == (goal.Kind == ProcedureKind.AddNode);
         if (!isReallyDone) world.ReportWrongAnswer($"'{goal.Command}' is confirmed, and is not done");
     }
 
     /// <summary>
-    /// Whether no node uses the old key any more. A node may still have the key's file only if the answer carries an
-    /// objection.
+    /// Whether none of the nodes uses the old key any more. A node may still have the key's file only if the answer
+    /// carries an objection.
     /// </summary>
-    private bool IsOldKeyRetired(ClusterConfiguration file, ProcedureGoal goal, ChangeDecided decided) =>
-        file.AllNodes.Select(each => world.Nodes[each.Index].Keys).All(keys =>
+    private bool IsOldKeyRetired(NodeSet nodes, ProcedureGoal goal, ChangeDecided decided) =>
+        nodes.Select(each => world.Nodes[each.Index].Keys).All(keys =>
             !keys.InUse.Contains(goal.OldKey) && (!keys.Has(goal.OldKey) || decided.Objections.Count > 0));
 
     /// <summary>One run of an operator's command.</summary>
