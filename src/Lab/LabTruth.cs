@@ -13,26 +13,48 @@ namespace Ocf.Lab;
 /// own reports. Two nodes never report at the same instant, so facts that need a simultaneous snapshot
 /// (<see cref="IExactTruth"/>) are not available.
 /// </summary>
+/// <remarks>
+/// A parameter called <c>resource</c> or <c>group</c> is an index into the cluster's configuration. The members that
+/// implement <see cref="IProgramTruth"/> are documented there.
+/// </remarks>
 internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, bool> isStepDone) : IProgramTruth
 {
+    // By node index: the last full status that the node reported (null if none since its daemon started), and the
+    // part of its last report that describes its view and quorum.
     private readonly NodeStatus?[] _statuses = new NodeStatus?[lab.Nodes.Length];
     private readonly NodeReport[] _reports = new NodeReport[lab.Nodes.Length];
+
+    // By node index: when the node lost its power, daemon, responsiveness or a connection. Null while it is healthy.
     private readonly TimeSpan?[] _troubledSince = new TimeSpan?[lab.Nodes.Length];
+
+    // By resource index: where the resource runs, in any role.
     private readonly ResourceTruth[] _resources =
         [.. lab.Cluster.Resources.Select(_ => new ResourceTruth(lab.Nodes.Length))];
 
+    // By resource index: where the resource is promoted. The promoted role is tracked like a resource of its own, for
+    // which a promotion counts as a start, and a demotion as a stop.
     private readonly ResourceTruth[] _promotions =
         [.. lab.Cluster.Resources.Select(_ => new ResourceTruth(lab.Nodes.Length))];
 
+    // By node index: when MayRevokeLate last found the node paused, in ticks. Null if it never has.
     private readonly long?[] _seenPausedAt = new long?[lab.Nodes.Length];
+
+    // By node index: the incarnation in the node's last status.
     private readonly ulong[] _lastIncarnations = new ulong[lab.Nodes.Length];
 
-    // For each node and each disk that it has had, the lowest incarnation number possible on that disk.
+    // For each node and each disk that it has had, the lowest incarnation number possible on that disk. For example,
+    // [0, 4] means that incarnations up to 3 used the first disk, and later ones its replacement.
     private readonly List<ulong>[] _firstIncarnations = [.. lab.Nodes.Select(_ => new List<ulong> { 0 })];
+
+    // By resource index: whether an action of the resource has ever failed, or the scenario has broken the resource.
     private readonly bool[] _wasBroken = new bool[lab.Cluster.Resources.Count];
     private readonly List<InstalledView> _newlyInstalledViews = [];
     private readonly AgentActionLog _actionLog = new(actionLogPath);
+
+    // The nodes whose daemon was running at the last call of Check.
     private NodeSet _up;
+
+    // The nodes that a fence device has cut off without removing their power.
     private NodeSet _withoutStorage;
 
     /// <summary>The number of "off" requests that the power switches have not answered yet.</summary>
@@ -85,7 +107,10 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
 
     public bool HasStorage(NodeId node) => !_withoutStorage.Contains(node);
 
-    /// <summary>Records that a fence device has removed or restored a node's access to the shared storage.</summary>
+    /// <summary>
+    /// Records that a fence device has removed or restored a node's access to the shared storage.
+    /// <paramref name="hasCut"/> says whether a device currently cuts off that node.
+    /// </summary>
     public void RecordStorageChange(NodeId node, Predicate<FencingDevice> hasCut)
     {
         var hasStorage = !lab.Cluster.Fencing.Any(device => device.LeavesPower && hasCut(device));
@@ -162,6 +187,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
         LabAgents.StateFilesOn(lab[node], Cluster.Resources[resource])
             .Any(file => !file.EndsWith(lab.StateFileOf(resource), StringComparison.Ordinal)));
 
+    /// <summary>Whether the scenario has deleted a group from the configuration.</summary>
     public bool HasDeletedResource { get; set; }
 
     /// <summary>
@@ -178,15 +204,19 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
 
     public bool TakeoverNow(int resource) => _resources[resource].TakeoverNow;
 
+    /// <summary>Returns the sum of the fail counts that the nodes report for their own instances.</summary>
     public int FailCount(int resource)
     {
         var count = 0;
         var id = ResourceAliases.FindCurrentId(lab.Deployed, Cluster.Resources[resource].Id);
         foreach (var status in _statuses)
-            if (status is not null)
-                foreach (var entry in status.Resources)
-                    if (entry.Id == id && entry.Node == status.Node)
-                        count += entry.FailCount;
+        {
+            if (status is null) continue;
+            foreach (var entry in status.Resources)
+                if (entry.Id == id && entry.Node == status.Node)
+                    count += entry.FailCount;
+        }
+
         return count;
     }
 
@@ -228,6 +258,8 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
         MarkTroubled(node);
         foreach (var resource in (ReadOnlySpan<ResourceTruth>)[.. _resources, .. _promotions])
         {
+            // The resource no longer runs on the node, and the node is known not to run it, so a start elsewhere is
+            // safe.
             resource.Lost(node, Now);
             resource.Released(node);
         }
@@ -302,6 +334,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
             if (node.HasPower)
                 powered += node.Id;
         if (powered.IsEmpty) return true;
+        // A remote node has no view of its own, so take the common view from a node that is not remote.
         return this.HaveOneView(powered)
             && ViewOf((powered - RemoteNodes).Lowest) is { } view
             && ReportOf(view.Coordinator).IsIdle;
@@ -322,6 +355,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
             if (resource.Id != entry.Resource) continue;
             var instances = _resources[resource.Index];
             var promotions = _promotions[resource.Index];
+            // The outcome is "begins" when the agent starts the action, and the agent's exit code when it has finished.
             switch (entry.Action, entry.Outcome)
             {
                 case ("start" or "migrate_from", "begins"):

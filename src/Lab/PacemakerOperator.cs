@@ -15,19 +15,32 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
     private const string PidFile = "/run/pacemakerd.pid";
     private const string LeaveCommand = $"kill $(cat {PidFile})";
 
+    // The number of command lines that have been started and have not finished.
     private int _pendingCount;
 
     public bool IsBusy => _pendingCount > 0;
 
+    /// <summary>Starts the Pacemaker command for an operator's action, and does not wait for it.</summary>
+    /// <param name="action">What the operator does.</param>
+    /// <param name="node">The node that the action names.</param>
+    /// <param name="subject">
+    /// The index of a resource for cleanup, refresh and restart, and of a group for the other actions on resources.
+    /// </param>
+    /// <param name="lifetime">How long the action stays in force; zero for no limit.</param>
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
-        lab.Truth.Intents
-            .RecordCommand(action, node, subject, racesEarlierCommand: IsBusy, hasLifetime: lifetime != default);
+        var hasLifetime = lifetime != default;
+        lab.Truth.Intents.RecordCommand(action, node, subject, racesEarlierCommand: IsBusy, hasLifetime: hasLifetime);
+        // A leave kills the node's own daemon, so it must run on that node. Other commands can run on any node.
         var contactNode = action == OperatorAction.Leave ? lab[node] : ChooseContactNode();
-        var lifetimeOption = lifetime == default ? "" : $" --lifetime PT{(long)lifetime.TotalSeconds}S";
+        var lifetimeOption = hasLifetime ? $" --lifetime PT{(long)lifetime.TotalSeconds}S" : "";
         Run(contactNode, BuildCommandLine(action, lab[node].Name, subject) + lifetimeOption);
     }
 
+    /// <summary>
+    /// Carries out a client's request on a node. <paramref name="onDone"/> gets the answer that Ocf would give, or null
+    /// if the command has failed.
+    /// </summary>
     public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> onDone)
     {
         switch (request)
@@ -37,7 +50,8 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
                     onDone(isDone ? new AttributeSet(StateOutcome.Done) : null));
                 break;
             case StopCluster:
-                StopAll(lab.Truth.ViewOf(node)?.Nodes ?? NodeSet.Empty + node, onDone);
+                var nodesToStop = lab.Truth.ViewOf(node)?.Nodes ?? (NodeSet.Empty + node);
+                StopAll(nodesToStop, onDone);
                 break;
             default:
                 throw new InvariantViolation($"Pacemaker was asked for {request}, which was to be refused");
@@ -93,6 +107,10 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
             + $"{ResourceAliases.FindCurrentId(lab.Deployed, lab.Cluster.Resources[index].Id)}";
     }
 
+    /// <summary>
+    /// Stops Pacemaker on all these nodes, and answers once it has exited on the last one. Until then the flag file
+    /// keeps Corosync running on all of them.
+    /// </summary>
     private void StopAll(NodeSet nodes, Action<ClientAnswer?> onDone)
     {
         File.WriteAllText(stoppingFlagFile, "");
@@ -107,6 +125,9 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
             });
     }
 
+    /// <summary>
+    /// Starts a command line on a node. <paramref name="onDone"/> is later told whether it exited with code zero.
+    /// </summary>
     private void Run(LabNode contactNode, string commandLine, Action<bool>? onDone = null)
     {
         _pendingCount++;

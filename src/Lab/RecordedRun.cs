@@ -9,6 +9,11 @@ namespace Ocf.Lab;
 /// Claims are not judged, so the run continues even if one is violated. The steps begin once the cluster has started
 /// its resources, because the stacks boot at different speeds.
 /// </summary>
+/// <remarks>
+/// The stack is the cluster software under test: Ocf, or Pacemaker with Corosync. A "rest" is a period in which the
+/// cluster has nothing left to do. The placement and the views are recorded only at rest: before a step, and at the
+/// end. A step consists of verbs, each of which is one action, such as injecting a fault.
+/// </remarks>
 internal sealed class RecordedRun
 {
     /// <summary>
@@ -23,12 +28,17 @@ internal sealed class RecordedRun
     private readonly List<RecordedEvent> _refusals = [];
     private readonly List<RecordedOutage> _outages = [];
     private readonly List<RecordedRest> _rests = [];
+
+    /// <summary>For the id of each resource that is down, when its outage began. See <see cref="Now"/>.</summary>
     private readonly Dictionary<string, double> _downSince = [];
 
     /// <summary>For the line of each step, how many verbs that step has carried out.</summary>
     private readonly Dictionary<int, int> _verbCounts = [];
 
+    /// <summary>Why the run cannot reach its end. Null as long as nothing has gone wrong.</summary>
     private string? _unfinishedReason;
+
+    /// <summary>Whether a step of the scenario has ended the run.</summary>
     private bool _isStopped;
 
     private RecordedRun(Scenario scenario, ulong seed, string folder, LabStack stack)
@@ -40,6 +50,7 @@ internal sealed class RecordedRun
         _steps = new StepDriver(scenario.Steps, stage, new ClaimJudge(scenario));
     }
 
+    /// <summary>The time of the recording, in seconds since the lab was created.</summary>
     private double Now => _lab.Loop.Age.TotalSeconds;
 
     /// <summary>
@@ -57,11 +68,14 @@ internal sealed class RecordedRun
     private void Play()
     {
         _lab.Boot();
+        // Wait until the cluster has started its resources. The scenario's times count from then.
         if (!RunUntil(() => _lab.Rest.Duration > MinRestDuration)) return;
         _lab.Loop.RestartClock();
         _steps.Start();
-        if (RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled)))
-            RecordRest(line: 0, run: 0, verb: "");
+        // "Settled" means at rest for so long that every monitor has run, and would have found a remaining fault.
+        var hasFinished = RunUntil(() => _isStopped || (_steps.AllDone && _lab.Rest.IsSettled));
+        // Line 0 marks the rest at the end of the run, which no step follows.
+        if (hasFinished) RecordRest(line: 0, run: 0, verb: "");
     }
 
     /// <summary>Runs the lab until the condition holds. Returns false if the run failed or reached its limit.</summary>
@@ -75,6 +89,9 @@ internal sealed class RecordedRun
         return _unfinishedReason is null;
     }
 
+    /// <summary>
+    /// Notes the beginning or end of each resource's outage. A promotable resource is down while it has no primary.
+    /// </summary>
     private void RecordOutages()
     {
         _unfinishedReason ??= _lab.Changes.Failure;
@@ -92,12 +109,17 @@ internal sealed class RecordedRun
     /// <summary>Records the state of the cluster just before a step acts, if the cluster is at rest.</summary>
     private void OnDecided(ResolvedVerb decision)
     {
+        // A verb that only controls the flow of the scenario, such as a wait, does not act on the cluster.
         if (decision.Verb.Kind.Role == VerbRole.Course) return;
         var line = decision.Step.Line;
         _verbCounts[line] = _verbCounts.GetValueOrDefault(line) + 1;
         if (_lab.Rest.Duration >= MinRestDuration) RecordRest(line, _verbCounts[line], decision.Verb.Kind.Name);
     }
 
+    /// <summary>Records the configuration, the placement and the views of the cluster at rest.</summary>
+    /// <param name="line">The line of the step that is about to act.</param>
+    /// <param name="run">How many verbs that step has carried out, including the next one.</param>
+    /// <param name="verb">The name of the next verb.</param>
     private void RecordRest(int line, int run, string verb)
     {
         var at = Now;
@@ -123,6 +145,7 @@ internal sealed class RecordedRun
     {
         _lab.Calls.Check();
         if (labEvent is FenceAnswered(var target, PowerOutcome.Off)) _fencings.Add(new(Now, _lab[target].Name));
+        // An event of this kind says that an operator's command had no effect.
         if (labEvent.Kind == "no-effect") _refusals.Add(new(Now, labEvent.Describe(_lab.Cluster)));
     }
 }

@@ -24,6 +24,8 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     private static readonly LockMode?[] Modes = [LockMode.ProtectedRead, LockMode.Exclusive, null];
 
     private readonly LockTree _tree = new(locks);
+
+    /// <summary>The open files, by the handle that the kernel passes with each request.</summary>
     private readonly Dictionary<ulong, OpenLockFile> _files = [];
     private ulong _lastHandle;
 
@@ -73,9 +75,11 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
                 var mode = (flags & AccessModeMask) == ReadOnlyAccess ? LockMode.ProtectedRead : LockMode.Exclusive;
                 var mayWait = (flags & NonBlocking) == 0;
                 var isLocked = await file.LockWholeAsync(mode, mayWait, CreateLockOptions(request), cancellation);
+                // This is how dlmfs reports that a non-blocking open did not get the lock.
                 if (!isLocked) throw new FuseError(Errno.TextBusy);
             }
 
+            // fuse_open_out: the handle, the flags of the open file, and padding.
             return [.. EncodeUInt64s(handle), .. EncodeUInt32s(DirectIo, 0)];
         }
         catch
@@ -106,13 +110,19 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
         var (range, mode, _) = ParseLockRequest(request);
         var filter = new LockFilter(Name: ByteLocks.GetLockName(inode), Space: inode.Parent?.Name, Range: range);
         var overlapping = (await locks.FindAsync(filter, cancellation)).Entries;
+        // Only a granted lock has a mode. Of the locks that exclude the requested mode, report the first in the file.
+        var requestedMode = mode ?? LockMode.Null;
         var conflict = overlapping
-            .Where(each => each.Mode?.Allows(mode ?? LockMode.Null) == false)
+            .Where(each => each.Mode is { } grantedMode && !grantedMode.Allows(requestedMode))
             .MinBy(each => each.Range?.First);
 
-        // No conflict is reported as F_UNLCK, and any mode other than a read lock as F_WRLCK.
-        var reportedMode = conflict?.Mode is null or LockMode.ProtectedRead ? conflict?.Mode : LockMode.Exclusive;
+        // fcntl knows only three types. No conflict (null) is reported as F_UNLCK, a read lock as F_RDLCK, and any
+        // other mode as F_WRLCK.
+        var reportedMode = conflict?.Mode;
+        if (reportedMode is not (null or LockMode.ProtectedRead)) reportedMode = LockMode.Exclusive;
         var type = Array.IndexOf(Modes, reportedMode);
+
+        // fuse_lk_out: the first and the last byte, the type, and the process id.
         return [.. EncodeUInt64s(conflict?.Range?.First ?? 0, conflict?.Range?.Last ?? long.MaxValue),
             .. EncodeUInt32s((uint)type, 0)];
     }
@@ -123,6 +133,7 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
     /// </summary>
     private static async Task<byte[]> FlushAsync(OpenLockFile file, ulong owner)
     {
+        // If one of the file's locks was lost, release the others all the same, and then let close(2) report EIO.
         var isLost = file.IsLost;
         await file.Inode.RangeLocks.ReleaseAsync((_, holder) => holder == owner);
         return isLost ? throw new FuseError(Errno.InputOutput) : [];
@@ -145,7 +156,7 @@ internal sealed class LockFileSystem(ClusterLocks locks, FuseSession session, bo
 
     /// <summary>
     /// Parses <c>fuse_lk_in</c>. The kernel scrambles owner ids with a random key for each mount, so owners on
-    /// different nodes get different ids.
+    /// different nodes get different ids. A null mode means an unlock.
     /// </summary>
     private static (LockRange Range, LockMode? Mode, bool IsFlock) ParseLockRequest(FuseRequest request)
     {

@@ -18,6 +18,7 @@ internal sealed class LockTree(ClusterLocks locks)
         new() { [RootNumber] = new LockInode(RootNumber, name: "", parent: null, RootMode) };
     private ulong _lastInodeNumber = RootNumber;
 
+    /// <summary>Returns the inode that a request addresses. For a request with a name, that is the folder.</summary>
     public LockInode this[FuseRequest request] =>
         _inodes.GetValueOrDefault(request.Inode) ?? throw new FuseError(Errno.NoEntry);
 
@@ -27,12 +28,13 @@ internal sealed class LockTree(ClusterLocks locks)
     /// <summary>Returns the lockspace of a folder, reopening it if the connection to the node was lost.</summary>
     public async Task<LockScope> GetLockspaceAsync(LockInode? folder, CancellationToken cancellation)
     {
+        // The root folder, which has no parent, stands for the default lockspace.
         if (folder?.Parent is null) return locks;
-        if (folder.Space is { Lost.IsCancellationRequested: false } open) return open;
+        if (FindUsableSpace(folder) is { } open) return open;
         var space = await locks.TryOpenSpaceAsync(folder.Name, cancellation: cancellation)
             ?? await locks.OpenSpaceAsync(folder.Name, cancellation: cancellation);
         // Another request may have opened the lockspace during the awaits above.
-        if (folder.Space is not { Lost.IsCancellationRequested: false } alreadyOpen)
+        if (FindUsableSpace(folder) is not { } alreadyOpen)
         {
             folder.Space = space;
             return space;
@@ -42,6 +44,11 @@ internal sealed class LockTree(ClusterLocks locks)
         return alreadyOpen;
     }
 
+    /// <summary>Returns the lockspace of a folder, or null if it has not been opened or has been lost.</summary>
+    private static Lockspace? FindUsableSpace(LockInode folder) =>
+        folder.Space is { Lost.IsCancellationRequested: false } space ? space : null;
+
+    /// <summary>Handles mkdir and mknod. A folder is a lockspace, and a file is a lock.</summary>
     public async Task<byte[]> CreateAsync(FuseRequest request, CancellationToken cancellation)
     {
         var parent = this[request];
@@ -68,14 +75,18 @@ internal sealed class LockTree(ClusterLocks locks)
     {
         var inode = Lookup(request);
         if (inode.Children.Count > 0) throw new FuseError(Errno.NotEmpty);
-        if (inode is { Space: not null, OpenCount: > 0 }) throw new FuseError(Errno.Busy);
+        var isLockspaceInUse = inode is { Space: not null, OpenCount: > 0 };
+        if (isLockspaceInUse) throw new FuseError(Errno.Busy);
         this[request].Children.Remove(inode.Name);
         // Frees the inode now, unless it is still open.
         await AdjustOpenCountAsync(inode, change: 0);
         return [];
     }
 
-    /// <summary>Adjusts the open counts, and frees an inode that has been removed and is no longer open.</summary>
+    /// <summary>
+    /// Adjusts the open count of an inode and of the folders above it. Frees the inode if it has been removed and is no
+    /// longer open.
+    /// </summary>
     public async Task AdjustOpenCountAsync(LockInode inode, int change)
     {
         for (var each = inode; each is not null; each = each.Parent) each.OpenCount += change;
@@ -83,6 +94,7 @@ internal sealed class LockTree(ClusterLocks locks)
         var isStillListed = inode.Parent?.Children.GetValueOrDefault(inode.Name) == inode;
         if (isStillListed) return;
         _inodes.Remove(inode.Number);
+        // A folder holds its lockspace. A file may hold a lock in mode Null that keeps the lock's value alive.
         var held = (IAsyncDisposable?)inode.Space ?? inode.ValueKeeperLock;
         if (held is not null) await held.DisposeAsync();
     }
@@ -109,6 +121,7 @@ internal sealed class LockTree(ClusterLocks locks)
     /// </summary>
     public byte[] List(FuseRequest request)
     {
+        // fuse_read_in has the offset, which here is the number of the last inode listed, and the size of the reply.
         var after = request.ReadUInt64(8);
         var maxBytes = request.ReadUInt32(16);
         var reply = new List<byte>();

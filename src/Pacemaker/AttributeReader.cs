@@ -3,6 +3,11 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>Reads a CIB's attribute sets (blocks of name-value pairs), and the rules under which they apply.</summary>
+/// <remarks>
+/// A CIB is Pacemaker's XML configuration. A <see cref="CibElement"/> tracks which of its attributes have been read, so
+/// that the others can be reported. <c>IgnoreAttributes</c> marks attributes as deliberately unused, and returns the
+/// element. <c>Word</c> returns an attribute's value if it is one of the listed words, and otherwise null.
+/// </remarks>
 internal sealed class AttributeReader
 {
     /// <summary>Maps each block, node and operation that was read to the XML element that it came from.</summary>
@@ -24,6 +29,7 @@ internal sealed class AttributeReader
     /// others.
     /// </summary>
     public IReadOnlyList<AttributeBlock> ReadOptionBlocks(IEnumerable<CibElement> blocks) =>
+        // False sorts first.
         [.. blocks.Select(ReadBlock).OrderBy(block => block.Id != "cib-bootstrap-options")];
 
     public Rule ReadRule(CibElement element) => new(
@@ -42,7 +48,7 @@ internal sealed class AttributeReader
     public static Role ReadRole(CibElement element, string name)
     {
         var role = element.Value(name, CibValue.ParseRole) ?? default;
-        // In a cluster file only a monitor can have this role.
+        // In a cluster file only a monitor can have the role Stopped. Anywhere else, mark the attribute as not used.
         if (role == Resources.Scheduling.Role.Stopped && element.Name != "op") element.IgnoreAttributes(name);
         return role;
     }
@@ -57,6 +63,7 @@ internal sealed class AttributeReader
     /// </summary>
     public static (string Name, string? Value) ReadPair(CibElement pair)
     {
+        // Target is the pair that an id-ref refers to, or else this pair itself. MarkRead returns that target too.
         var name = pair.IgnoreAttributes("id")["name"] ?? pair.Target.Text("name");
         var value = pair.MarkRead()["value"];
         return (name, value);

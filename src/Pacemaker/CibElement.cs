@@ -10,9 +10,14 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal sealed class CibElement(string kind, int line, CibElement? parent, CibAttribute[] attributes)
 {
+    // Null until the first child is added.
     private List<CibElement>? _children;
-    // What remains of the lrm_resource children, which Add converts and discards.
+
+    // An lrm_resource element holds the history of one resource on one node. Add converts such a child to a record and
+    // discards it, and this field keeps the records and the remarks about their unread parts. Null if there are none.
     private (List<ResourceRecord> Records, List<CibRemark> Remarks)? _parsedHistory;
+
+    // The element that the id-ref attribute refers to. Null if there is no such attribute, or it is not resolved.
     private CibElement? _referenceTarget;
 
     public string Name => kind;
@@ -33,6 +38,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
 
     public IEnumerable<CibElement> Subtree => Content.SelectMany(child => child.Subtree).Prepend(this);
 
+    /// <summary>The attributes whose value was not used: those never looked at, ignored, or found invalid.</summary>
     public IEnumerable<CibAttribute> UnreadAttributes => attributes.Where(each => each.Use != CibUse.Read);
 
     /// <summary>The records parsed from the <c>lrm_resource</c> children. See <see cref="Add"/>.</summary>
@@ -71,6 +77,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
         if (_referenceTarget is not null) IgnoreAttributes("id").MarkAttribute("id-ref", CibUse.Read);
     }
 
+    /// <summary>Returns the value of an attribute, or <paramref name="otherwise"/> if it is missing.</summary>
     public string Text(string name, string otherwise = "") => this[name] ?? otherwise;
 
     /// <summary>Returns the value of an attribute as a span, which is empty if the attribute is missing.</summary>
@@ -172,9 +179,16 @@ internal record struct CibAttribute(string Name, string Value, int Line, CibUse 
 /// <summary>How the readers have used an attribute.</summary>
 internal enum CibUse
 {
+    /// <summary>No reader has looked at it, so it is reported as unsupported.</summary>
     None,
+
+    /// <summary>A reader knows it, but does not need its value.</summary>
     Ignored,
+
+    /// <summary>A reader could not parse its value.</summary>
     Invalid,
+
+    /// <summary>A reader has used its value.</summary>
     Read,
 }
 

@@ -18,6 +18,9 @@ public static class CibReader
     /// <exception cref="XmlException">The text is no CIB, or exceeds a limit.</exception>
     public static Cib Read(string text, long now) => Read(text, now, validateStructure: false);
 
+    /// <summary>Like the public overload, but can also validate the structure of the CIB.</summary>
+    /// <param name="text">The XML text of the CIB.</param>
+    /// <param name="now">The time at which rules are evaluated, in Unix seconds, or zero for the default.</param>
     /// <param name="validateStructure">
     /// Whether to validate with <see cref="CibStructure"/>, as a user's file needs.
     /// </param>
@@ -35,14 +38,20 @@ public static class CibReader
     internal static (SchedulerInput Input, CibTree Tree) ReadTree(string text, long now)
     {
         var root = CibParser.Parse(text);
+        // No plan depends on these attributes, so they must not be reported as unsupported.
         root.IgnoreAttributes(
             "admin_epoch", "epoch", "num_updates", "validate-with", "crm_feature_set", "cib-last-written",
             "update-origin", "update-client", "update-user", "remote-tls-port", "remote-clear-port", "ccm_transition",
             "generated", "num_peers", "cib_feature_revision", "ignore_dtd",
             "origin", "debug_source");
+        // Read the attribute even if 'now' is given, because an unread attribute is reported as unsupported.
         var executionDate = root["execution-date"];
-        if (now == 0) now =
-            long.TryParse(executionDate, CultureInfo.InvariantCulture, out var date) ? date : CurrentUnixSeconds();
+        if (now == 0)
+        {
+            var hasDate = long.TryParse(executionDate, CultureInfo.InvariantCulture, out var date);
+            now = hasDate ? date : CurrentUnixSeconds();
+        }
+
         var configuration = root.Child("configuration");
         var attributeReader = new AttributeReader();
         var resources = new ResourceReader(attributeReader, configuration, PacemakerVersions.IsAtLeast3(root));
@@ -54,6 +63,7 @@ public static class CibReader
             IsOfPacemaker = true,
             Now = now,
             HasQuorum = root["have-quorum"] is not ("0" or "false"),
+            // Pacemaker sets this attribute only in a partition that has had quorum at some time.
             HadQuorum = root["no-quorum-panic"] is "1" or "true",
             Coordinator = root["dc-uuid"],
             Options = attributeReader.ReadOptionBlocks(
@@ -66,6 +76,7 @@ public static class CibReader
             Orders = constraints.Orders,
             Colocations = constraints.Colocations,
             TicketConstraints = constraints.Tickets,
+            // A constraint that names a template applies to all resources that use it, just as with a tag.
             Tags = [.. constraints.Tags, .. resources.Templates],
             Tickets = status.Tickets,
             Status = status.Nodes,

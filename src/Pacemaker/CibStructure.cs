@@ -35,6 +35,7 @@ internal static class CibStructure
     {
         var idsByTag = input.Tags.ToLookup(tag => tag.Key, tag => tag.Value);
         var groups = input.Resources.Where(each => each.Kind == ResourceKind.Group).ToLookup(each => each.Id);
+        // The elements are the rsc_order elements from which input.Orders was read, in the same order.
         foreach (var (element, order) in elements.Zip(input.Orders))
         {
             // A step is a resource and the action that the order names for it.
@@ -42,11 +43,14 @@ internal static class CibStructure
                 .Concat(ExpandToSteps([order.First], order.FirstAction))
                 .Concat(ExpandToSteps([order.Then], order.ThenAction))
                 .ToHashSet();
+            // There are two ways to order a resource after itself. One is to name a group and also one of its members
+            // for the same action.
             var membersOrderedWithGroup =
                 from step in steps
                 from member in groups[step.Id].SelectMany(each => each.Children)
                 where steps.Contains((member.Id, step.Action))
                 select member.Id;
+            // The other is to list a resource twice in a set whose resources act one after another.
             var repeatedInSequence = order.Sets.Where(set => set.Sequential)
                 .SelectMany(set => ExpandToSteps(set.Resources, action: "").GroupBy(step => step.Id))
                 .Where(duplicates => duplicates.Count() > 1).Select(duplicates => duplicates.Key);
@@ -63,6 +67,7 @@ internal static class CibStructure
     private static void CheckAttributes(CibElement element)
     {
         foreach (var (kind, name) in RequiredAttributes)
+            // An element with an id-ref may take the attribute from the element that it refers to, which is its Target.
             if (kind == element.Name && (element.Peek(name) ?? element.Target.Peek(name)) is null or "")
                 throw element.CreateException($"this {kind} has no '{name}'; add it");
         // A clone gives its size in an nvpair, and a bundle in an attribute of its container element.
@@ -95,9 +100,11 @@ internal static class CibStructure
     {
         var members = container.Content.Where(IsResource).ToList();
         var label = $"the {container.Name} '{container.Id}'";
-        if (members is [] && container.Name is "clone" or "master" or "group")
+        var needsMember = container.Name is "clone" or "master" or "group";
+        if (members is [] && needsMember)
             throw container.CreateException($"{label} has no resource; add one, or remove it");
-        // Ocf exports unique instances with roles as a clone that lists them.
+        // A clone normally contains one resource. The exception is a clone that Ocf has exported for unique instances
+        // with roles: it lists each instance as a member, and is marked with a special attribute.
         var allowsManyMembers = container.Name == "group"
             || container.Subtree.Any(element => element.Peek("name") == CloneSettings.NamedInstancesAttribute);
         if (members is [_, var second, ..] && !allowsManyMembers)

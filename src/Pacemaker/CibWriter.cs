@@ -6,9 +6,16 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>Writes a <see cref="ClusterDescription"/> as a CIB, which Pacemaker's tools and ours read.</summary>
+/// <remarks>
+/// A CIB is Pacemaker's XML document with the configuration and the state of a cluster. Most elements are built with
+/// <see cref="CreateElement"/>, to which a pair such as <c>("id", "web")</c> is an attribute, and null is nothing.
+/// </remarks>
 public sealed class CibWriter
 {
+    // The ids of the resources and alerts, which a generated id must not repeat.
     private readonly HashSet<string> _reservedIds = [];
+
+    // The number in the last generated id, which has the form "Ocf-NUMBER".
     private int _lastIdNumber;
 
     private CibWriter()
@@ -31,6 +38,7 @@ public sealed class CibWriter
         var writer = new CibWriter();
         writer._reservedIds
             .UnionWith(cluster.Alerts.Select(each => each.Id).Concat(input.Resources.SelectMany(CollectIds)));
+        // The fencing levels are numbered from 1 for each target node.
         var levels =
             cluster.Topology.GroupBy(level => level.Target).SelectMany(levelsOfNode => levelsOfNode.Select((level, i) =>
                 writer.CreateElement(
@@ -115,6 +123,7 @@ public sealed class CibWriter
             "rsc_location", ("rsc", each.Resources.Single()), ("node", each.Node),
             each.Node is null ? null : ("score", each.Score), each.Node is null ? null : ("role", each.Role),
             each.Discovery == LocationConstraint.Always ? null : ("resource-discovery", each.Discovery),
+            // In the CIB the role of such a location is an attribute of each rule.
             each.Rules.Select(rule => BuildRule(rule with { Role = each.Role }))));
         var colocations = input.Colocations.Select(each => CreateElement(
             "rsc_colocation", ("rsc", each.Dependent), ("rsc-role", each.DependentRole), ("with-rsc", each.Primary),
@@ -168,6 +177,10 @@ public sealed class CibWriter
             "lrm_resource", ("id", record.Id), ("class", record.Class), ("provider", record.Provider),
             ("type", record.Type), record.Operations.Select(BuildOperationRecord))))));
 
+    /// <summary>
+    /// Builds an entry of a resource's history. Pacemaker reads the expected exit code from the third field of the
+    /// transition key.
+    /// </summary>
     private XElement BuildOperationRecord(OperationRecord each) => CreateElement(
         "lrm_rsc_op", ("operation", each.Task), ("interval", each.IntervalMs), ("call-id", each.Call),
         ("rc-code", each.ExitCode), ("op-status", (int)each.Status), ("transition-key", $"0:0:{each.Expected}:ocf"),
@@ -192,9 +205,19 @@ public sealed class CibWriter
         while (_reservedIds.Contains($"Ocf-{_lastIdNumber}"));
         var element = new XElement(name, new XAttribute("id", $"Ocf-{_lastIdNumber}"));
         foreach (var part in parts)
+        {
             if (part is (string key, var value))
-                element.SetAttributeValue(key, value is "" or Role.Unknown ? null : value);
-            else element.Add(part);
+            {
+                // Setting an attribute to null leaves it out, or removes it.
+                var hasNoValue = value is "" or Role.Unknown;
+                element.SetAttributeValue(key, hasNoValue ? null : value);
+            }
+            else
+            {
+                element.Add(part);
+            }
+        }
+
         return element;
     }
 }

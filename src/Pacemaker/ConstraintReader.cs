@@ -5,6 +5,11 @@ namespace Ocf.Pacemaker;
 /// <summary>
 /// Reads the location, order, colocation and ticket constraints of a CIB, and its tags, for <see cref="CibReader"/>.
 /// </summary>
+/// <remarks>
+/// A constraint names its resources either in attributes or in resource sets. <c>Word</c> returns an attribute's value
+/// if it is one of the listed words, and <c>Value</c> parses an attribute. Both return null otherwise, and the value
+/// after <c>??</c> is then Pacemaker's default.
+/// </remarks>
 internal sealed class ConstraintReader
 {
     private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
@@ -35,6 +40,7 @@ internal sealed class ConstraintReader
 
     public IReadOnlyList<TicketConstraint> Tickets { get; }
 
+    /// <summary>The id of each tag, with the ids of the objects that it stands for.</summary>
     public IReadOnlyList<KeyValuePair<string, IReadOnlyList<string>>> Tags { get; }
 
     /// <summary>
@@ -54,15 +60,20 @@ internal sealed class ConstraintReader
         if (element["rsc"] is not null) return [location];
         if (element["rsc-pattern"] is not null)
             return ResourcePattern.Expand(element, location, resources.Select(each => each.Id));
-        var onePerSet = ReadSets(element, "sequential", "require-all", "action", "score").Select(set => location with
+
+        // Each set yields one constraint. A set without a role of its own gets the role of the location.
+        var sets = ReadSets(element, ignoredAttributes: ["sequential", "require-all", "action", "score"]);
+        var onePerSet = sets.Select(set => location with
         {
             Resources = set.Resources, Role = set.Role == Role.Unknown ? location.Role : set.Role,
         });
+        // A location that names no resource at all is kept, with an empty list.
         return [.. onePerSet.DefaultIfEmpty(location with { Resources = [] })];
     }
 
     private static OrderConstraint ReadOrder(CibElement element)
     {
+        // Without a kind, the score decides: zero makes the order optional.
         var kind = element.Value("kind", CibValue.ParseEnum<OrderKind>)
             ?? (element.Value("score", CibValue.ParseScore) == 0 ? OrderKind.Optional : OrderKind.Mandatory);
         var firstAction = element.Word("first-action", Actions) ?? "start";
@@ -73,9 +84,9 @@ internal sealed class ConstraintReader
             element.Text("then"),
             element.Word("then-action", Actions) ?? firstAction,
             kind,
-            element.Value("symmetrical", CibValue.ParseBoolean) ?? kind != OrderKind.Serialize,
+            element.Value("symmetrical", CibValue.ParseBoolean) ?? (kind != OrderKind.Serialize),
             element.Value("require-all", CibValue.ParseBoolean) ?? true,
-            ReadSets(element, "role", "score"));
+            ReadSets(element, ignoredAttributes: ["role", "score"]));
     }
 
     private static ColocationConstraint ReadColocation(CibElement element) => new(
@@ -87,7 +98,10 @@ internal sealed class ConstraintReader
         AttributeReader.ReadScore(element),
         element["node-attribute"],
         element.Value("influence", CibValue.ParseBoolean),
-        [.. ReadSets(element, "require-all", "action").Zip(element.Children("resource_set"), ApplyOrdering)]);
+        [
+            .. ReadSets(element, ignoredAttributes: ["require-all", "action"])
+                .Zip(element.Children("resource_set"), ApplyOrdering),
+        ]);
 
     /// <summary>
     /// Reverses a colocation set that has <c>ordering="listed"</c>. In such a set each resource depends on the next
@@ -104,8 +118,10 @@ internal sealed class ConstraintReader
         element.Text("rsc"),
         AttributeReader.ReadRole(element, "rsc-role"),
         element.Word("loss-policy", "stop", "demote", "fence", "freeze") ?? "stop",
-        ReadSets(element, "sequential", "require-all", "action", "score"));
+        ReadSets(element, ignoredAttributes: ["sequential", "require-all", "action", "score"]));
 
+    /// <summary>Reads the resource sets of a constraint.</summary>
+    /// <param name="element">The constraint.</param>
     /// <param name="ignoredAttributes">
     /// The attributes of a set that an import ignores for this kind of constraint.
     /// </param>

@@ -6,10 +6,15 @@ namespace Ocf.Pacemaker;
 /// Reads the container settings of a Pacemaker bundle. Its port and storage mappings become command-line options of
 /// the container's resource agent.
 /// </summary>
+/// <remarks>
+/// A bundle runs several replicas of a container. <c>${instance}</c> and <c>${address}</c> in the options are
+/// placeholders for the number and the IP address of a replica.
+/// </remarks>
 internal static class ContainerReader
 {
     public static ContainerDefinition Read(CibElement bundle)
     {
+        // The element that is named after the container engine holds the image and the numbers of replicas.
         var engine = bundle.Children("docker", "podman", "rkt") is [var first, ..] ? first : null;
         var network = bundle.Child("network")?.IgnoreAttributes("control-port", "add-host", "id");
         // 'masters' is the older name of 'promoted-max'.
@@ -43,7 +48,7 @@ internal static class ContainerReader
 
         int ReadCount(string key, int defaultValue) => engine?.Value(key, CibValue.ParseCount) ?? defaultValue;
 
-        // With source-dir-root, each replica gets its own subdirectory.
+        // With source-dir, all replicas share that directory. With source-dir-root, each gets its own subdirectory.
         string? GetHostDirectory(CibElement storageMapping) =>
             storageMapping.IgnoreAttributes("id")["source-dir"]
                 ?? $"{storageMapping["source-dir-root"]}/{bundle.Id}-${{instance}}";

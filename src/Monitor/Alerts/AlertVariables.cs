@@ -29,6 +29,7 @@ internal static class AlertVariables
     /// <summary>Returns the variables for a change, or null if this node sends the recipient no alert for it.</summary>
     public static Variables? ForChange(Change change, AlertsAssigned assignment, AlertTarget target)
     {
+        // The arms that yield 'default' leave the variables null, so that no alert is sent.
         var (kind, variables) = change switch
         {
             { Kind: ChangeKind.OperationEnded, Operation: { } ended } =>
@@ -41,8 +42,8 @@ internal static class AlertVariables
             { Kind: ChangeKind.NodeJoined } => (AlertKind.Nodes, ForNode(change.Node, change.NodeNumber, "member")),
             { Kind: ChangeKind.NodeLeft } => (AlertKind.Nodes, ForNode(change.Node, change.NodeNumber, "lost")),
             { Kind: ChangeKind.FenceConfirmed or ChangeKind.FenceFailed } => (AlertKind.Fencing, ForFencing(change)),
-            { Kind: ChangeKind.AttributeChanged } when target.Attributes.Count == 0
-                || target.Attributes.Contains(change.Subject) => (AlertKind.Attributes, ForAttribute(change)),
+            { Kind: ChangeKind.AttributeChanged } when WantsAttribute(target, change.Subject) =>
+                (AlertKind.Attributes, ForAttribute(change)),
             _ => default((AlertKind, Variables?)),
         };
         return target.Kinds.Contains(kind) ? variables : null;
@@ -50,6 +51,10 @@ internal static class AlertVariables
 
     public static Variables ForLocalNode(AlertsAssigned assignment, string state) =>
         ForNode(assignment.Node, assignment.NodeNumber, state);
+
+    /// <summary>Whether a recipient gets alerts for an attribute. One that lists no attributes gets all.</summary>
+    private static bool WantsAttribute(AlertTarget target, string name) =>
+        target.Attributes.Count == 0 || target.Attributes.Contains(name);
 
     /// <summary>
     /// Maps events for which Pacemaker has no alert to states of the local node, because agents discard an unknown
@@ -68,16 +73,25 @@ internal static class AlertVariables
         _ => null,
     };
 
-    /// <summary>Returns the variables of a node alert. The node id is the one that <c>crm_node</c> shows.</summary>
+    /// <summary>Returns the variables of a node alert.</summary>
     private static Variables ForNode(string name, int? number, string state) =>
-        new() { ["kind"] = "node", ["node"] = name, ["nodeid"] = number + 1 ?? 0, ["desc"] = state };
+        new() { ["kind"] = "node", ["node"] = name, ["nodeid"] = ToNodeId(number), ["desc"] = state };
 
+    /// <summary>
+    /// Returns the node id that <c>crm_node</c> shows, which is Ocf's node number plus one. Zero stands for a node
+    /// without a number.
+    /// </summary>
+    private static int ToNodeId(int? number) => number is { } knownNumber ? knownNumber + 1 : 0;
+
+    /// <summary>
+    /// Presents a new health verdict or forecast as a state of the local node, such as <c>health:warning</c>.
+    /// </summary>
     private static Variables ForVerdict(AlertsAssigned assignment, string topic, Change change) =>
         new(ForLocalNode(assignment, $"{topic}:{change.State}")) { ["reason"] = change.Text.Replace('\0', ' ') };
 
     private static Variables ForAttribute(Change change) => new()
     {
-        ["kind"] = "attribute", ["node"] = change.Node, ["nodeid"] = change.NodeNumber + 1 ?? 0,
+        ["kind"] = "attribute", ["node"] = change.Node, ["nodeid"] = ToNodeId(change.NodeNumber),
         ["attribute_name"] = change.Subject, ["attribute_value"] = change.Value ?? "",
     };
 
@@ -85,6 +99,7 @@ internal static class AlertVariables
     {
         var fencing = change.Fencing;
         var isConfirmed = change.Kind == ChangeKind.FenceConfirmed;
+        // For a fencing, the subject of the change is the fence device.
         var origin = PrefixIfPresent(" by ", fencing?.Executor) + PrefixIfPresent(" for ", fencing?.Coordinator)
             + PrefixIfPresent(" with ", change.Subject);
         // The summary becomes the subject of a mail, so it is one line.

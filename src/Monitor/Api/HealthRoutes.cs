@@ -31,6 +31,7 @@ internal static class HealthRoutes
             string route, Func<Snapshot, string, IQueryCollection, (int, string)> evaluate, string? reads = null) =>
             routes.Map(route, async context =>
             {
+                // In "/running/web", for example, the id is "web". "/health" has none.
                 var id = context.Request.Path.Value?.Split('/', 3) is [_, _, var pathId] ? pathId : "";
                 var snapshot = await observer.GetHealthAsync(reads ?? id, context.RequestAborted);
                 (int, string) result;
@@ -58,16 +59,23 @@ internal static class HealthRoutes
         var status = snapshot.Status;
         var matches = Indexes.GetValue(status, BuildIndex)[id].ToList();
         if (matches is []) return (404, "the cluster has no resource, group, clone or bundle with this id");
-        if (role != Running && !status.IsOfEarlierRelease
-            && !matches.Exists(each => each.InClone?.IsPromotable == true))
-            return (404, $"{id} is not promotable; use /running/{id}");
+        // A node of release 0.1.0 reports too little to tell whether a resource is promotable, so assume that it is.
+        var mayBePromotable =
+            status.IsOfEarlierRelease || matches.Exists(each => each.InClone is { IsPromotable: true });
+        if (role != Running && !mayBePromotable) return (404, $"{id} is not promotable; use /running/{id}");
+
+        // For each group, the reason why it fails the check, or null if it passes.
         var obstacles = matches.GroupBy(each => each.Group)
             .Select(group => FindObstacle(status, role, [.. group]) ?? FindConflict(snapshot, group)).ToList();
+        var hasPassingGroup = obstacles.Contains(null);
         var node = status.Details.Node;
-        return obstacles.Contains(null) ? (200, $"{id} is {role} on {node}") : (503, $"{obstacles[0]} on {node}");
+        return hasPassingGroup ? (200, $"{id} is {role} on {node}") : (503, $"{obstacles[0]} on {node}");
     }
 
-    /// <summary>Indexes each resource under its own id, and under those of its group and its clone.</summary>
+    /// <summary>
+    /// Indexes each resource under its own id, and under those of its group and its clone. A unique clone is also found
+    /// without the suffix "-clone".
+    /// </summary>
     private static ILookup<string, ResourceSummary> BuildIndex(ClusterStatus status) => (
         from resource in status.Resources
         let cloneIds = resource.InClone is { } clone ? SnapshotReader.SpellingsOf(clone.Id) : []
@@ -84,10 +92,15 @@ internal static class HealthRoutes
         if (snapshot.Inventory is not { Clones: var clones }) return null;
         foreach (var member in members.Where(each => each.IsManaged))
         {
+            // A resource that is not cloned, or is an instance of a unique clone, may run only once. An anonymous clone
+            // may run on many nodes, so only its promoted instances compete. Their limit is null if it is unknown.
             var isSingle = member.InClone is null or { IsUnique: true };
             var limit = isSingle ? 1 : clones.FirstOrDefault(each => each.Group == member.Group)?.Promoted;
+            if (limit is null) continue;
             var competingInstances = member.CompetingInstances.ToList();
-            if (competingInstances.Count > 1 && competingInstances.Count > limit && competingInstances.Exists(IsLocal))
+            var hasTooMany = competingInstances.Count > 1 && competingInstances.Count > limit;
+            // The caller completes the sentence with " on NODE".
+            if (hasTooMany && competingInstances.Exists(IsLocal))
                 return $"{member.Id} is {(isSingle ? Running : Promoted)} on too many nodes, including";
         }
 
@@ -106,8 +119,9 @@ internal static class HealthRoutes
         var primary = members.FindLast(each => LocalStateOf(each) == ResourceState.Promoted);
         if (primary is not null && !HasQuorum(status)) return $"{primary.Id} is Promoted without quorum";
         if (primary is not null && role == Unpromoted) return $"{primary.Id} is Promoted";
-        // The last member is promoted last and demoted first.
-        return role == Promoted && primary != members[^1] ? $"{members[^1].Id} is Unpromoted" : null;
+        // The last member is promoted last and demoted first, so the whole group is promoted only if that member is.
+        var isWholeGroupPromoted = primary == members[^1];
+        return role == Promoted && !isWholeGroupPromoted ? $"{members[^1].Id} is Unpromoted" : null;
 
         ResourceState LocalStateOf(ResourceSummary resource) => resource.Instances
             .Where(each => each.Node == status.Details.Node).Select(each => each.State)

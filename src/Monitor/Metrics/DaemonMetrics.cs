@@ -5,6 +5,10 @@ using static Ocf.Monitor.Metric;
 namespace Ocf.Monitor;
 
 /// <summary>Metrics of the local daemon, its store and its clients.</summary>
+/// <remarks>
+/// Each entry has a name, its label names if any, a help text, and a function that reads the value or the samples from
+/// a <see cref="Snapshot"/> <c>s</c>. A sample is a value followed by its label values.
+/// </remarks>
 internal static class DaemonMetrics
 {
     public static IReadOnlyList<MetricFamily> All { get; } =
@@ -51,6 +55,7 @@ internal static class DaemonMetrics
         .Select(count => new Sample(
             count.Value, count.Key.Code, count.Key.Level.ToLowerName(), count.Key.Node, count.Key.Subject));
 
+    /// <summary>Returns a sample for each health level of a cluster: 1 for the current one, and else 0.</summary>
     private static IEnumerable<Sample> HealthLevelSamples(HealthLevel health) =>
         from level in Enum.GetValues<HealthLevel>()
         where level != HealthLevel.Inactive

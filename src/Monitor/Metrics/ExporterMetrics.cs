@@ -8,6 +8,11 @@ namespace Ocf.Monitor;
 /// <summary>
 /// Metrics with the names, labels and values that ha_cluster_exporter reports for a Pacemaker 2.1 cluster.
 /// </summary>
+/// <remarks>
+/// Each entry has a name, its label names if any, a help text, and a function that reads the value or the samples from
+/// a <see cref="Snapshot"/> <c>s</c>. A sample is a value followed by its label values. "Ring" is Corosync's word for
+/// one of the cluster's networks.
+/// </remarks>
 internal static class ExporterMetrics
 {
     private static readonly string[] Collectors = ["corosync", "pacemaker"];
@@ -27,9 +32,7 @@ internal static class ExporterMetrics
         new("ha_cluster_pacemaker_migration_threshold", ["node", "resource"], "The fail count at which it leaves.", s =>
             from resource in s.Status.Resources
             from instance in resource.Instances
-            select new Sample(
-                resource.MigrationThreshold is > 0 and var threshold ? threshold : Score.Infinity, instance.Node,
-                resource.Id)),
+            select new Sample(GetMigrationThreshold(resource), instance.Node, resource.Id)),
         new("ha_cluster_pacemaker_location_constraints", ["constraint", "node", "resource", "role"],
             "The score of a location constraint, ban or move.", s =>
             from each in s.Status.Details.Bans.Concat(s.Status.Details.Moves).Concat(s.Preferences)
@@ -71,6 +74,10 @@ internal static class ExporterMetrics
         new("ha_cluster_scrape_duration_seconds", ["collector"], "The time to ask the node and render its answer.",
             _ => Collectors.Select(name => new Sample(duration.TotalSeconds, name))),
     ];
+
+    /// <summary>Returns the resource's migration threshold, or Pacemaker's INFINITY if it has none.</summary>
+    private static int GetMigrationThreshold(ResourceSummary resource) =>
+        resource.MigrationThreshold is > 0 and var threshold ? threshold : Score.Infinity;
 
     /// <summary>Corosync's ids begin at 1.</summary>
     private static string CorosyncIdOf(NodeSummary node) => $"{node.Number + 1}";
@@ -120,6 +127,7 @@ internal static class ExporterMetrics
     /// </summary>
     private static bool[] GetRingHealth(Snapshot snapshot) =>
     [
+        // IsImpaired is null for a peer whose heartbeats arrive on no network. Its links do not count against any.
         .. from link in PeerLink.AllOf(snapshot)
            where link.IsImpaired is not null
            group link by link.Network into ring
@@ -137,9 +145,12 @@ internal static class ExporterMetrics
         {
             var resourceRows = rows[resource.Id];
             foreach (var row in resourceRows) yield return Row.From(row);
-            // A resource that runs nowhere has a row without a node already.
-            if (resourceRows.Count() < target?.Instances && resourceRows.First().Node != ""
-                && snapshot.Status.IsComplete)
+            // The target is the configured size of an anonymous clone, and null for any other resource. A resource that
+            // runs nowhere has a row without a node already, and needs no second one.
+            var hasMissingInstances = target is not null && resourceRows.Count() < target.Instances;
+            var needsExtraRow = hasMissingInstances && resourceRows.First().Node != "";
+            // Until all members have reported, instances may only seem to be missing.
+            if (needsExtraRow && snapshot.Status.IsComplete)
                 yield return Row.From(
                     new ResourceRow(snapshot.Status, resource with { Instances = [] }, activeInstance: null));
         }
@@ -150,6 +161,7 @@ internal static class ExporterMetrics
     }
 
     /// <summary>One entry of the resources metric. It is exported as one series for each status.</summary>
+    /// <remarks>The labels are the values of agent, clone, group, managed, node, resource and role.</remarks>
     private sealed record Row(string[] Labels, bool IsActive, bool IsFailed, bool IsBlocked)
     {
         public static Row From(ResourceRow row) => new(
@@ -157,7 +169,7 @@ internal static class ExporterMetrics
                 row.Resource.Agent, row.Resource.InClone?.Id ?? "", row.Group, FormatFlag(row.IsManaged), row.Node,
                 row.Resource.Id, RoleOf(row),
             ],
-            row.Node != "", row.IsFailed, row.IsBlocked);
+            IsActive: row.Node != "", row.IsFailed, row.IsBlocked);
 
         /// <summary>
         /// Presents a fence device as a resource, as Pacemaker does. The node is empty, because Ocf's devices run on no
@@ -165,7 +177,7 @@ internal static class ExporterMetrics
         /// </summary>
         public static Row From(DeviceSummary device) => new(
             [$"stonith:{device.Agent}", "", "", "true", "", device.Id, "started"],
-            device.IsUsable == true, device.Problem != "", IsBlocked: false);
+            IsActive: device.IsUsable == true, IsFailed: device.Problem != "", IsBlocked: false);
 
         public Sample[] StatusSamples() =>
         [

@@ -6,6 +6,11 @@ using static Ocf.Monitor.Metric;
 namespace Ocf.Monitor;
 
 /// <summary>Metrics of resources and their failures.</summary>
+/// <remarks>
+/// Each entry has a name, its label names if any, a help text, and a function that reads the value or the samples from
+/// a <see cref="Snapshot"/> <c>s</c>. A "target" is how many instances of a clone should run, and be promoted. Only an
+/// anonymous clone, whose instances are interchangeable and share one id, has a configured target.
+/// </remarks>
 internal static class ResourceMetrics
 {
     private static readonly Dictionary<ResourceState, string> StateLabels = Enum.GetValues<ResourceState>()
@@ -48,15 +53,18 @@ internal static class ResourceMetrics
         new("ocf_clone_wanted_promoted_instances", ["clone"], "Those that an anonymous clone should have.", s =>
             from each in WithSiteTargets(s)
             where each.Resource.InClone is { IsPromotable: true }
-            group each.Resource.IsDisabled ? 0 : each.Target?.Promoted by each.Resource.InClone?.Id into wanted
-            select new Sample(wanted.Min(), wanted.Key)),
+            let wantedPromoted = each.Resource.IsDisabled ? 0 : each.Target?.Promoted
+            group wantedPromoted by each.Resource.InClone?.Id into countsOfMembers
+            select new Sample(countsOfMembers.Min(), countsOfMembers.Key)),
     ];
 
     /// <summary>Returns how many instances should run. Null for an anonymous clone whose target is unknown.</summary>
     private static int? WantedInstances(ResourceSummary resource, CloneTarget? target)
     {
         if (resource.IsDisabled) return 0;
-        return target?.Instances ?? (resource.InClone is { IsUnique: false } ? null : 1);
+        if (target is not null) return target.Instances;
+        var isAnonymousClone = resource.InClone is { IsUnique: false };
+        return isAnonymousClone ? null : 1;
     }
 
     /// <summary>
@@ -66,13 +74,20 @@ internal static class ResourceMetrics
     private static IEnumerable<(ResourceSummary Resource, CloneTarget? Target)> WithSiteTargets(Snapshot snapshot) =>
         WithTargets(snapshot).LeftJoin(
             snapshot.Status.Facts.Targets, each => each.Resource.Group, each => each.Group,
-            (each, siteTarget) => (each.Resource, (siteTarget, each.Target) switch
-            {
-                ({ ToStart: TicketLack.Elsewhere }, _) =>
-                    new CloneTarget(each.Resource.Group, Instances: 0, Promoted: 0),
-                ({ ToPromote: TicketLack.Elsewhere }, { } clone) => clone with { Promoted = 0 },
-                _ => each.Target,
-            }));
+            (each, siteTarget) => (each.Resource, LimitToSite(
+                each.Resource.Group,
+                each.Target,
+                runsElsewhere: siteTarget is { ToStart: TicketLack.Elsewhere },
+                isPromotedElsewhere: siteTarget is { ToPromote: TicketLack.Elsewhere })));
+
+    /// <summary>Reduces a group's configured target by the roles whose ticket another site holds.</summary>
+    private static CloneTarget? LimitToSite(
+        string group, CloneTarget? configured, bool runsElsewhere, bool isPromotedElsewhere)
+    {
+        if (runsElsewhere) return new CloneTarget(group, Instances: 0, Promoted: 0);
+        if (isPromotedElsewhere && configured is not null) return configured with { Promoted = 0 };
+        return configured;
+    }
 
     /// <summary>Returns the resources, or none while a member has not reported, because counts would be low.</summary>
     private static IReadOnlyList<ResourceSummary> CountableResources(Snapshot snapshot) =>

@@ -10,6 +10,10 @@ namespace Ocf.Monitor;
 /// <summary>
 /// Builds a <see cref="Snapshot"/> from several requests to the node, which all need only read permission.
 /// </summary>
+/// <remarks>
+/// An answer may arrive in several parts, and names the view in which it was given. The inventory is the answer with
+/// the facts that only monitors need, such as the clones' sizes and the history of actions.
+/// </remarks>
 internal static class SnapshotReader
 {
     /// <summary>A special id that requests all databases with their copies.</summary>
@@ -18,6 +22,7 @@ internal static class SnapshotReader
     private const int MaxAttempts = 2;
     private const string CloneSuffix = "-clone";
 
+    /// <summary>How long to wait for the forecasts of what the failure of each node would lose.</summary>
     private static readonly TimeSpan SurvivalTimeout = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Reads a full snapshot. It tries once more if the answers come from different views.</summary>
@@ -42,19 +47,20 @@ internal static class SnapshotReader
                 TryRequestAsync<InventoryPart>(cluster, new GetInventory(last.ActionsVersion), cancellation);
             await Task.WhenAll(peers, quorum, inventory);
             ulong?[] views = [(await survival).View, (await quorum).View, (await inventory).View];
-            if (attempt < MaxAttempts && views.Any(view => view is not null && view != status.View)) continue;
-            var version = (await inventory).Parts is [var head, ..] ? head.Version : null;
-            var actions = version is not null && version == last.ActionsVersion
-                ? last.Actions
-                : [.. (await inventory).Parts.SelectMany(part => part.Actions)];
+            if (attempt < MaxAttempts && HasOtherView(views, status)) continue;
+            var inventoryParts = (await inventory).Parts;
+            // The node leaves out the actions if the version in the request is still current.
+            var version = inventoryParts is [var head, ..] ? head.Version : null;
+            var areActionsUnchanged = version is not null && version == last.ActionsVersion;
+            var actions = areActionsUnchanged ? last.Actions : [.. inventoryParts.SelectMany(part => part.Actions)];
             return new Snapshot(status, cluster.Time.GetUtcNow())
             {
                 Peers = [.. (await peers).Parts.SelectMany(part => part.Peers)],
                 Quorum = (await quorum).Parts is [var report] ? report : null,
-                Inventory = (await inventory).Parts is [var first, ..] ? first.Inventory : null,
+                Inventory = inventoryParts is [var first, ..] ? first.Inventory : null,
                 Actions = actions,
                 ActionsVersion = version,
-                Preferences = [.. (await inventory).Parts.SelectMany(part => part.Preferences)],
+                Preferences = [.. inventoryParts.SelectMany(part => part.Preferences)],
                 Reasons = ReasonsOf(status, actions),
                 Survival = [.. (await survival).Parts.Select(part => part.Survival)],
                 Counters = NodeCounters.FromStatus(status.Details),
@@ -66,13 +72,17 @@ internal static class SnapshotReader
     public static async Task<Snapshot> ReadHealthAsync(
         Cluster cluster, IReadOnlySet<string>? ids, CancellationToken cancellation)
     {
-        var facts = ids?.Contains(AllDatabases) == false
-            ? HealthFacts.None
-            : HealthFacts.Join((await TryRequestAsync<HealthFacts>(cluster, new GetDatabases(), cancellation)).Parts);
+        var needsDatabases = ids is null || ids.Contains(AllDatabases);
+        var facts = needsDatabases
+            ? HealthFacts.Join((await TryRequestAsync<HealthFacts>(cluster, new GetDatabases(), cancellation)).Parts)
+            : HealthFacts.None;
+
+        // Choose the resources whose status to request. Both lists stay null if all ids are wanted.
         var candidateIds = ids?.SelectMany(SpellingsOf).Where(CanBeId).Union(facts.Databases.Select(each => each.Id));
-        // The empty id names nothing, whereas an empty list would ask for everything.
+        // In the request, an empty list asks for everything. Add the empty id, which names no resource, so that the
+        // list is not empty when there is no candidate.
         var requestedIds = candidateIds?.Union([""]).ToArray();
-        // With too many ids for one request, ask for everything.
+        // Ask for everything if all ids are wanted, or if they are too many for one request.
         string[] only = requestedIds is { Length: <= GetStatus.MaxSelectedIds } ? requestedIds : [];
         var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, Explain: "", only);
         for (var attempt = 1; ; attempt++)
@@ -80,14 +90,15 @@ internal static class SnapshotReader
             var status = await ClusterStatus.GetAsync(cluster, request, cancellation);
             // The inventory grows with the cluster, so fetch it only to check whether a resource has too many
             // instances.
-            var inventory = status.Resources.Any(each => each.CompetingInstances.Count() > 1)
+            var mayHaveTooManyInstances = status.Resources.Any(each => each.CompetingInstances.Count() > 1);
+            var inventory = mayHaveTooManyInstances
                 ? await TryRequestAsync<InventoryPart>(cluster, new GetInventory(), cancellation)
                 : ([], null);
             var peers = TryRequestAsync<LivenessTold>(cluster, new GetLiveness(), cancellation);
             var quorum = TryRequestAsync<QuorumReport>(cluster, new GetQuorum(), cancellation);
             await Task.WhenAll(peers, quorum);
             ulong?[] views = [(await quorum).View, inventory.View];
-            if (attempt < MaxAttempts && views.Any(view => view is not null && view != status.View)) continue;
+            if (attempt < MaxAttempts && HasOtherView(views, status)) continue;
             return new Snapshot(status with { Facts = facts }, cluster.Time.GetUtcNow())
             {
                 HealthCheckIds = ids,
@@ -99,6 +110,12 @@ internal static class SnapshotReader
 
         static bool CanBeId(string id) => id.Length <= WireBounds.Id && Ascii.IsValid(id);
     }
+
+    /// <summary>
+    /// Whether an answer was given in another view than the status. Null stands for an answer that was not given.
+    /// </summary>
+    private static bool HasOtherView(ulong?[] views, ClusterStatus status) =>
+        views.Any(view => view is not null && view != status.View);
 
     /// <summary>
     /// Returns the spellings of an id, because a check may name a clone with or without Pacemaker's suffix.
@@ -133,6 +150,8 @@ internal static class SnapshotReader
         var reasons = new Dictionary<string, string>();
         foreach (var resource in status.Resources)
         {
+            // Find the last action that placed the resource on the node of its primary or, failing that, on any node
+            // where it runs. Without a primary the name is null, and matches no action.
             var primary = resource.Instances.FirstOrDefault(each => each.State == ResourceState.Promoted).Node;
             var placement = placements[resource.Id].LastOrDefault(each => each.Node == primary)
                 ?? placements[resource.Id].LastOrDefault(each => resource.RunsOn.Contains(each.Node));
@@ -147,7 +166,7 @@ internal static class SnapshotReader
     }
 
     /// <summary>
-    /// Removes the clause that holds for nearly every resource from a reason, which the cluster stores as text.
+    /// Removes "no free node has a better score" from the text of a reason, since that holds for nearly every resource.
     /// </summary>
     private static string WithoutCommonClause(string reason) =>
         reason.Replace(Resources.ScheduleExplainer.BestScoreText, "").TrimStart(';', ' ');

@@ -61,7 +61,9 @@ internal sealed class VerdictChanges(TimeProvider time)
         var forecast = CreateChange(
             snapshot, ChangeKind.ForecastChanged, snapshot.Forecast,
             snapshot.Survival.Count(each => each.Verdict == SurvivalVerdict.Outage), Describe(snapshot));
-        // A warning caused only by the forecast disappears while that is recomputed, so do not report it as ended yet.
+        // A forecast of an outage causes a health warning. While the forecast is recomputed it is unknown, so the
+        // warning disappears and the health looks OK, although the warning will probably return. In that case wait as
+        // long as for an unknown forecast before reporting that the health is OK.
         var mayRelapse = !isForecastKnown && verdict.Level == HealthLevel.Ok && _forecast.Reported != NoOutageText;
         var isForecastComplete =
             isForecastKnown && snapshot.Survival.All(each => each.Verdict != SurvivalVerdict.Unknown);
@@ -99,13 +101,14 @@ internal sealed class VerdictChanges(TimeProvider time)
     {
         System.Text.Unicode.Utf8.FromUtf16(text, stackalloc byte[WireBounds.Text], out var fittingLength, out _);
         var status = snapshot.Status;
+        var localNode = status.Nodes.FirstOrDefault(each => each.Name == status.Details.Node);
         return new Change(
             kind, status.Details.Node, Subject: "", state.ToString().ToLowerInvariant(), text[..fittingLength],
             snapshot.TakenAt.ToUnixTimeMilliseconds(),
             snapshot.Inventory?.Incarnation ?? 0,
             NodeSequence: 0,
             status.View,
-            status.IsQuorate, status.Nodes.FirstOrDefault(each => each.Name == status.Details.Node).Number, count);
+            status.IsQuorate, localNode.Number, count);
     }
 
     private bool HasRecentlyChanged(Topic verdictState) =>
@@ -128,8 +131,10 @@ internal sealed class VerdictChanges(TimeProvider time)
     /// <summary>The last reported value of a verdict, and the timestamp since which it has differed, if so.</summary>
     private sealed class Topic
     {
+        /// <summary>The comparison key of the last reported change. See <see cref="ComparisonKeyOf"/>.</summary>
         public required string Reported { get; set; }
 
+        /// <summary>The timestamp of the first difference. Null while the verdict equals the reported one.</summary>
         public long? DiffersSince { get; set; }
     }
 }

@@ -7,6 +7,10 @@ namespace Ocf.Mpi;
 /// Serves version 1 of PMI, MPI's process management interface, to one rank. Each command is a line of
 /// <c>name=value</c> words, and is answered before the next is read.
 /// </summary>
+/// <remarks>
+/// A rank is one process of an MPI job. The ranks publish values with "put" in a key-value space ("kvs") that is named
+/// after the job, meet at a barrier, and then read each other's values with "get".
+/// </remarks>
 internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channel, PmiExchange exchange)
 {
     private const int MaxLine = 2048;
@@ -16,6 +20,8 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
     private const string Unsupported = "rc=-1 msg=not_supported_by_ocf";
 
     private readonly byte[] _buffer = new byte[MaxLine];
+
+    // The number of bytes at the start of the buffer that have been received, but not yet returned as a line.
     private int _bufferedBytes;
     private int _putCount;
 
@@ -48,6 +54,7 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
     /// <summary>Handles one PMI command. Returns the answer, or null if none is to be sent.</summary>
     private async Task<string?> HandleCommandAsync(string line, CancellationToken cancellation)
     {
+        // A command of several lines, such as spawn, begins with "mcmd" instead of "cmd".
         switch (GetField(line, "cmd") ?? GetField(line, "mcmd"))
         {
             case "init":
@@ -69,6 +76,7 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
                     ? $"get_result rc=0 msg=success value={value}"
                     : "get_result rc=-1 msg=key_not_found value=unknown";
             case "barrier_in":
+                // Stop waiting if the rank exits first. It then needs no answer.
                 var firstCompleted = await Task.WhenAny(exchange.EnterBarrierAsync(cancellation), rank.Exit);
                 await firstCompleted; // Rethrows its exception, if any.
                 return rank.Exit.IsCompleted ? null : "barrier_out";
@@ -77,10 +85,13 @@ internal sealed class PmiSession(RankProcess rank, MpiJob job, JobChannel channe
                 return "finalize_ack";
             case "abort":
                 var code = int.TryParse(GetField(line, "exitcode"), out var parsedCode) ? parsedCode : 1;
+                // An exit status has only eight bits.
                 await FailAsync(code & 0xff, $"aborted with code {code}", cancellation);
                 return null;
             case "spawn":
-                return await SkipSpawnAsync(cancellation) ? $"spawn_result {Unsupported}" : null;
+                // A spawn is answered only once, after its last block.
+                var isLastBlock = await SkipSpawnAsync(cancellation);
+                return isLastBlock ? $"spawn_result {Unsupported}" : null;
             case ("publish_name" or "unpublish_name" or "lookup_name") and var command:
                 return $"{command.Replace("_name", "_result")} {Unsupported}";
             default:

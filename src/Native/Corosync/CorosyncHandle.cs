@@ -18,6 +18,18 @@ internal enum DispatchMode
 /// The base of the handles of all Corosync-compatible libraries. It holds a connection to the node, which the client's
 /// own threads read, and the queue of callbacks that wait for a dispatch.
 /// </summary>
+/// <remarks>
+/// <para>
+/// A request and its answers form a call, which has a number. <see cref="Receive"/> runs the call's handler for each
+/// answer, and a handler may queue callbacks with <see cref="Post"/>. The client runs them with <see cref="Dispatch"/>,
+/// usually when the socket's descriptor polls as readable.
+/// </para>
+/// <para>
+/// The descriptor must therefore stay readable while callbacks are queued, even if all answers have been read. For that
+/// the socket leaves the last byte that it received in the kernel. The socket is then "held", until
+/// <see cref="ReleaseIfIdle"/> consumes that byte.
+/// </para>
+/// </remarks>
 internal abstract class CorosyncHandle : IDisposable
 {
     /// <summary>A node that does not answer a call within this time counts as lost.</summary>
@@ -31,11 +43,17 @@ internal abstract class CorosyncHandle : IDisposable
     private const int AnswerPollMilliseconds = 5;
 
     private readonly PolledSocket _socket;
+
+    // The handler of each unfinished call, by the number of the call.
     private readonly Dictionary<ulong, Action<ClientTold>> _answerHandlers = [];
     private readonly Queue<Action> _pendingCallbacks = [];
+
+    // Held while callbacks run, so that two dispatching threads do not run them at the same time.
     private readonly Lock _callbackLock = new();
     private readonly CancellationTokenSource _ended = new();
     private ulong _lastCall;
+
+    // Why the connection has ended. Null while the handle is usable.
     private Exception? _failure;
     private volatile bool _isDisposed;
 
@@ -52,6 +70,7 @@ internal abstract class CorosyncHandle : IDisposable
     /// <summary>The handle value that the client uses.</summary>
     public long Id { get; set; }
 
+    /// <summary>A pointer that the client stores with the handle, for its own use.</summary>
     public nint Context { get; set; }
 
     /// <summary>Is cancelled when the handle is finalized, or has noticed the loss of its node.</summary>
@@ -102,6 +121,7 @@ internal abstract class CorosyncHandle : IDisposable
     {
         lock (Gate)
             if (_answerHandlers.Remove(call))
+                // A message with the number of a call and no request cancels that call.
                 Send(new ClientAsk(call));
     }
 
@@ -153,6 +173,7 @@ internal abstract class CorosyncHandle : IDisposable
             bool hasRead;
             lock (Gate)
             {
+                // Queued callbacks count like data that has just been read: in both cases there may be more to do.
                 hasRead = _pendingCallbacks.Count > 0 || Receive();
                 if (reads == 0) wasReadable = _socket.IsHeld;
             }
@@ -161,9 +182,12 @@ internal abstract class CorosyncHandle : IDisposable
             if ((hasRunCallback && isSingle) || _isDisposed) break;
             if (mode == DispatchMode.All && (!hasRead || reads == MaxReadsPerDispatch)) break;
             if (hasRead) continue;
-            // A main loop dispatches one callback whenever the descriptor is readable. Not every answer yields one, so
-            // do not block.
-            if (mode == DispatchMode.One && _isPolled && wasReadable && !IsCallbackImminent) break;
+
+            // There is nothing to run and nothing to read, and mode One would normally block now. But a client with a
+            // main loop dispatches in that mode whenever the descriptor is readable, and not every answer yields a
+            // callback. Blocking would stall its loop, so return, unless a callback is known to follow.
+            var isCalledByMainLoop = mode == DispatchMode.One && _isPolled && wasReadable;
+            if (isCalledByMainLoop && !IsCallbackImminent) break;
             if (mode == DispatchMode.OneNonblocking) return CsError.TryAgain;
             _socket.Poll(Timeout.Infinite);
         }
@@ -246,6 +270,7 @@ internal abstract class CorosyncHandle : IDisposable
         lock (_callbackLock)
         {
             var count = 0;
+            // Try at least once even if the queue is empty, so that DequeueCallback can throw the handle's failure.
             var maxCallbacks = isSingle ? 1 : Math.Max(1, _pendingCallbacks.Count);
             while (count < maxCallbacks)
             {

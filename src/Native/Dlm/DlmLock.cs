@@ -7,6 +7,11 @@ namespace Ocf.Native;
 /// callback, and a BAST is its callback for when the lock blocks another request. Callers must hold the monitor of the
 /// lockspace.
 /// </summary>
+/// <remarks>
+/// A <see cref="DlmCompletion"/> collects the result of a request, writes it into the client's status block, and names
+/// the AST to run. The lockspace's guard tracks which locks the client believes that it holds, and terminates the
+/// process if it keeps one too long after the lockspace has failed. NL is the null mode, which excludes no other lock.
+/// </remarks>
 internal sealed unsafe class DlmLock
 {
     private readonly DlmLockspace _lockspace;
@@ -15,6 +20,8 @@ internal sealed unsafe class DlmLock
 
     // The last lock or convert request, which set the AST and BAST routines.
     private DlmRequest _lastRequest;
+
+    // The completion of the lock or convert request that is in progress, or null if there is none.
     private DlmCompletion? _pendingCompletion;
     private bool _isUnlocking;
 
@@ -29,8 +36,10 @@ internal sealed unsafe class DlmLock
     /// <summary>Requests the lock, or its conversion.</summary>
     public DlmCompletion Request(DlmRequest request)
     {
+        // A request with the ValueBlock flag writes the lock's value if it may. Otherwise it reads the value, unless it
+        // converts to a weaker mode. The modes are ordered by strength.
         var mayWrite = _lock.MayWriteValue(request.Mode);
-        var isDownConversion = request.Mode < _lock.Grant?.Mode;
+        var isDownConversion = _lock.Grant is { } currentGrant && request.Mode < currentGrant.Mode;
         var readsValue = request.Has(DlmFlags.ValueBlock) && !mayWrite && !isDownConversion;
         var completion = new DlmCompletion(request, readsValue)
         {
@@ -68,6 +77,7 @@ internal sealed unsafe class DlmLock
 
         if (_lock.IsPending && !request.Has(DlmFlags.ForceUnlock))
             throw new ErrnoException(Errno.EBUSY, "the lock waits; cancel its request, or force the unlock");
+        // A forced unlock shares the completion of the request that it overtakes, so that the client gets one AST.
         var completion = _pendingCompletion ?? new DlmCompletion(request, readsValue: false)
         {
             Ast = request.IsSynchronous ? 0 : _lastRequest.Ast,
@@ -85,6 +95,8 @@ internal sealed unsafe class DlmLock
     public void PostBast(LockMode requestedMode)
     {
         if (_lastRequest.Bast == 0) return;
+        // The function runs when the AST is due, and returns the routine to call with its argument. The default value
+        // means that there is nothing to call.
         _lockspace.Asts.Post(() =>
             _lock.Blocks(requestedMode) && _lockspace.Guard.IsHeld(_id)
                 ? (_lastRequest.Bast, _lastRequest.Argument)
@@ -108,6 +120,7 @@ internal sealed unsafe class DlmLock
     {
         try
         {
+            // Set this first: the release cancels a pending request, whose handler must then not post its own AST.
             _isUnlocking = true;
             _lock.Release(request.ToOperation(
                 _lock.MayWriteValue(LockMode.Null), fault => PostAst(completion, fault, StatusBlock.Unlocked)));
@@ -115,6 +128,7 @@ internal sealed unsafe class DlmLock
         }
         finally
         {
+            // If the release has thrown before it began, the lock is not being unlocked after all.
             _isUnlocking = _lock.IsEnding;
         }
     }
@@ -135,7 +149,8 @@ internal sealed unsafe class DlmLock
             var errno = error?.Errno;
             if (grant is null) _lockspace.RemoveLock(_id);
             else if (_lockspace.Client.Failure is null) _lockspace.Guard.SetHeld(_id, grant.Mode > LockMode.Null);
-            var status = errno == Errno.ECANCELED ? StatusBlock.Cancelled : (int?)errno ?? successStatus;
+            var status = successStatus;
+            if (errno is { } code) status = code == Errno.ECANCELED ? StatusBlock.Cancelled : (int)code;
             completion.WriteResult(_id, status, grant);
             return (completion.Ast, completion.Argument);
         });

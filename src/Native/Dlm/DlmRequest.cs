@@ -8,6 +8,11 @@ namespace Ocf.Native;
 /// Holds the arguments of a libdlm call that locks, converts, unlocks or cancels. Validates them, and translates them
 /// into a <see cref="LockOperation"/>.
 /// </summary>
+/// <remarks>
+/// An AST is the client's completion callback. The status block (libdlm's <c>lksb</c>) is the client's structure that
+/// receives the result, and points to the lock's value. An orphan is a persistent lock whose holder has ended. The
+/// error messages use libdlm's names of the flags.
+/// </remarks>
 internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFlags flags)
 {
     /// <summary>The longest timeout, because a .NET timer is limited to 49 days.</summary>
@@ -38,6 +43,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
     /// <summary>The address of the callback for when the lock blocks another request, or zero.</summary>
     public nint Bast { get; init; }
 
+    /// <summary>The client's pointer that is passed to both callbacks.</summary>
     public nint Argument { get; init; }
 
     /// <summary>The transaction that owns the lock, for deadlock detection; empty for none.</summary>
@@ -69,17 +75,22 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
         RejectIf(Has(NoQueue) && Has(ConversionDeadlock | Expedite), "NOQUEUE excludes CONVDEADLK and EXPEDITE");
         RejectIf(Has(Expedite) && mode != LockMode.Null, "EXPEDITE is for mode NL");
         RejectIf(Has(AlternativePr) && Has(AlternativeCw), "ALTPR excludes ALTCW");
+        var hasValidTimeout = TimeoutCentiseconds is <= MaxCentiseconds;
         RejectIf(
-            Has(DlmFlags.Timeout) && TimeoutCentiseconds is null or > MaxCentiseconds,
+            Has(DlmFlags.Timeout) && !hasValidTimeout,
             "TIMEOUT needs dlm_ls_lockx with a timeout of at most 49 days");
     }
 
     public void CheckUnlock()
     {
+        // A cancellation allows neither of the flags of a real unlock.
         var operationFlags = Has(Cancel) ? Cancel : InvalidateValue | ForceUnlock;
         CheckBlockAndFlags(Wait | ValueBlock | operationFlags);
     }
 
+    /// <summary>
+    /// Translates the request. <paramref name="mayWrite"/> says whether the lock's mode allows writing its value.
+    /// </summary>
     public LockOperation ToOperation(bool mayWrite, Action<ErrnoException?> completed) => new(completed)
     {
         Mode = mode,
@@ -88,6 +99,7 @@ internal sealed unsafe class DlmRequest(LockMode mode, StatusBlock* block, DlmFl
         MaxWait = GetWaitLimit(),
     };
 
+    /// <summary>Returns how long the request may wait in the queue. Zero means that it must not be queued.</summary>
     private TimeSpan GetWaitLimit()
     {
         if (Has(NoQueue | Orphan)) return TimeSpan.Zero;

@@ -7,16 +7,30 @@ namespace Ocf.Native;
 /// The state machine of one lock from its request to its release, with at most one pending operation. An operation
 /// either throws at once or completes later. Callers must hold the monitor of the lockspace.
 /// </summary>
+/// <remarks>
+/// <para>
+/// A lock is acquired once, converted to other modes any number of times, and then released. Each of these operations
+/// becomes the pending one, sends a request to the node, and completes when the node answers. A cancellation or timeout
+/// only asks the node to give up, so the operation may still be granted.
+/// </para>
+/// <para>
+/// The modes, from the weakest to the strongest, are NL (null), CR and CW (concurrent read and write), PR and PW
+/// (protected read and write), and EX (exclusive). A persistent lock outlives its client.
+/// </para>
+/// </remarks>
 /// <param name="lockspace">The lockspace that the lock belongs to.</param>
 /// <param name="name">The name of the lock.</param>
 /// <param name="owner">The transaction, for deadlock detection; empty for none.</param>
 /// <param name="onBlocking">Is called with the mode of a request that this lock blocks.</param>
 internal sealed class AsyncLock(LockspaceClient lockspace, string name, string owner, Action<LockMode> onBlocking)
 {
+    // The operation in progress, or null if there is none.
     private LockOperation? _pending;
 
     // Set once the pending operation is being cancelled: the error to report if the cancellation succeeds.
     private ErrnoException? _cancellationError;
+
+    // Cancels the pending operation when its wait limit expires. Null if it has no limit.
     private Timer? _timer;
 
     // The number of the call that acquired the lock. Later requests identify the lock by it.
@@ -39,14 +53,22 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     /// Whether the granted mode is at least as strong as this one, so that a conversion waits for no other client. The
     /// modes are ordered by strength, except that PR does not include CW.
     /// </summary>
-    public bool IsAtLeastAsStrongAs(LockMode mode) =>
-        mode <= Grant?.Mode && (mode, Grant.Mode) != (LockMode.ConcurrentWrite, LockMode.ProtectedRead);
+    public bool IsAtLeastAsStrongAs(LockMode mode)
+    {
+        if (Grant is not { } grant) return false;
+        var isIncomparable = mode == LockMode.ConcurrentWrite && grant.Mode == LockMode.ProtectedRead;
+        return mode <= grant.Mode && !isIncomparable;
+    }
 
-    /// <summary>Whether a conversion to this mode may write the lock's value.</summary>
+    /// <summary>
+    /// Whether a conversion to this mode may write the lock's value: the lock must be held in PW or EX, and must not
+    /// become stronger.
+    /// </summary>
     public bool MayWriteValue(LockMode targetMode) =>
-        Grant?.Mode >= LockMode.ProtectedWrite && IsAtLeastAsStrongAs(targetMode);
+        Grant is { Mode: >= LockMode.ProtectedWrite } && IsAtLeastAsStrongAs(targetMode);
 
-    public bool Blocks(LockMode requestedMode) => !IsEnding && Grant?.Mode.Allows(requestedMode) == false;
+    /// <summary>Whether the lock is held in a mode that excludes this one, and is not being released.</summary>
+    public bool Blocks(LockMode requestedMode) => !IsEnding && Grant is { } grant && !grant.Mode.Allows(requestedMode);
 
     public void Acquire(LockOperation operation)
     {
@@ -67,7 +89,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
         BeginOperation(operation);
         if (becomesPersistent)
         {
-            // Acquire a second, persistent lock first. OnReplacement continues the conversion.
+            // Acquire a second, persistent lock first. OnReplacementResponse continues the conversion.
             SendAcquire(
                 LockMode.Null, operation.NodeTimeout, LockFlags.Persistent | LockFlags.NoOrder,
                 response => OnReplacementResponse(operation, response));
@@ -90,6 +112,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
         IsEnding = true;
         CompleteOperation(CreateError(Errno.ECANCELED, "the lock was released"));
         BeginOperation(operation);
+        // The value is written by a conversion, so such a release takes two steps: convert, and then release.
         if (operation.ChangesValue)
             SendConversion(operation, response => SendRelease(LockFaults.FromResponse(response, name)));
         else SendRelease(writeFault: null);
@@ -122,6 +145,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
         EndLock(lockspace.Failure ?? CreateError(Errno.EBADF, "the lockspace was closed"));
     }
 
+    /// <summary>Throws if the lock is busy, or if the operation would change the value without permission.</summary>
     private void CheckIdle(LockOperation operation)
     {
         if (IsPending || IsEnding) throw CreateError(Errno.EBUSY, "an earlier request has not completed");
@@ -150,6 +174,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
             new TakeLock(name, mode, timeout, LockspaceClient.ClientLabel, owner, (uint)flags, lockspace.OpenCall);
         return lockspace.Channel.SendRequest(request, response =>
         {
+            // The node also uses this call to notify the holder that another request wants the lock.
             if (response.Answer is LockTold { Outcome: LockOutcome.Wanted } blockedRequest)
                 onBlocking(blockedRequest.Mode);
             else onResponse(response);
@@ -162,7 +187,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     /// </summary>
     private void OnReplacementResponse(LockOperation operation, ClientTold response)
     {
-        // A final answer means that the persistent lock was not granted.
+        // The call of a granted lock stays open, so a final answer means that the persistent lock was not granted.
         if (response.IsLast)
         {
             OnResponse(operation, response);
@@ -186,6 +211,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
 
     private void SendConversion(LockOperation operation, Action<ClientTold> onResponse)
     {
+        // A conversion to a mode that is no stronger waits for no other client, so it must not fail on a timeout.
         var timeout = IsAtLeastAsStrongAs(operation.Mode) ? Timeout.InfiniteTimeSpan : operation.NodeTimeout;
         var flags = (uint)(operation.Flags & ~LockFlags.Persistent);
         lockspace.Channel
@@ -202,16 +228,21 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     private void OnResponse(LockOperation operation, ClientTold response)
     {
         var fault = LockFaults.FromResponse(response, name);
+        // ENOLCK means that the locks are lost, which fails the whole lockspace even if this operation is over.
         if (fault?.Errno == Errno.ENOLCK) lockspace.Fail(fault);
         if (_pending != operation) return;
+        // Only a grant carries a fencing token.
         if (response.Answer is LockTold { Token: > 0 } granted) Grant = granted;
         fault = fault?.Errno switch
         {
+            // Report why this class asked for the cancellation, such as a timeout.
             Errno.ECANCELED => _cancellationError ?? fault,
-            // The node refuses to queue a request only while it revokes its locks, so treat that as a lost lock.
+            // EAGAIN says that the request was not queued. If it was allowed to wait, the node does that only while it
+            // revokes its locks, so treat it as a lost lock.
             Errno.EAGAIN when operation.MaxWait != TimeSpan.Zero => new(Errno.ENOLCK, fault.Message),
             _ => fault,
         };
+        // Without a grant, the first request has failed and the lock ends. A failed conversion leaves the lock held.
         if (fault?.Errno == Errno.ENOLCK) lockspace.Fail(fault);
         else if (Grant is null) EndLock(fault);
         else CompleteOperation(fault);

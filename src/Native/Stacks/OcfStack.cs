@@ -20,6 +20,7 @@ internal sealed class OcfStack(Cluster cluster) : IClusterStack
 
     public async IAsyncEnumerable<NodeView> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
+        // The Corosync-style id of each node, by its name.
         var ids = new Dictionary<string, uint>();
         IReadOnlyList<MemberTold> previous = [];
         await foreach (var view in ReadMembershipAsync(cancellation))
@@ -49,27 +50,34 @@ internal sealed class OcfStack(Cluster cluster) : IClusterStack
         listener.OnConnected(async (content, delivery, sendCancellation) =>
         {
             await sendSlots.WaitAsync(sendCancellation);
+            // The slot is freed when the node answers, even if the caller has stopped waiting before that.
             var sending = group.SendAsync(content, delivery);
             _ = sending.ContinueWith(_ => sendSlots.Release(), TaskContinuationOptions.ExecuteSynchronously);
             await sending.WaitAsync(sendCancellation);
         });
-        var isMember = false;
+        var isMember = false; // Becomes true with the event that reports this client's own join.
         await foreach (var groupEvent in group.ReadAsync(cancellation))
         {
             if (groupEvent is GroupMessage message && isMember)
                 listener.OnMessage(ToPeer(message.Call, message.Sender), message.Content);
-            if (groupEvent is not GroupMembers change || change.Joined.Count + change.Gone.Count == 0) continue;
-            // The first events list the existing members as joined. Leave them out, as Corosync does.
+            if (groupEvent is not GroupMembers change) continue;
+            var hasMembershipChanged = change.Joined.Count + change.Gone.Count > 0;
+            if (!hasMembershipChanged) continue;
+
+            // The first events list the members that were there before this client as joined, and also under Met. Leave
+            // them out of the joined members, as Corosync does.
             var joined = isMember ? change.Joined : change.Joined.Except(change.Met);
             isMember |= change.Joined.Contains(group.Own);
-            if (isMember)
-                listener.OnMembers(
-                    [.. change.Members.Select(member => ToPeer(member.Call, member))],
-                    [.. joined.Select(member => ToPeer(member.Call, member))],
-                    [.. change.Gone
-                        .Select(gone => ToPeer(gone.Member.Call, gone.Member).WithDepartureReason(gone.Because))]);
+            if (!isMember) continue;
+            listener.OnMembers(
+                [.. change.Members.Select(member => ToPeer(member.Call, member))],
+                [.. joined.Select(member => ToPeer(member.Call, member))],
+                [.. change.Gone
+                    .Select(gone => ToPeer(gone.Member.Call, gone.Member).WithDepartureReason(gone.Because))]);
         }
 
+        // A member is identified by the call with which it joined: its node, and the call's number on that node. The
+        // process id is zero if it is unknown.
         GroupPeer ToPeer(Groups.ProgramCall call, GroupMember? member)
         {
             var isSelf = call == group.Own?.Call;

@@ -7,6 +7,11 @@ using static Ocf.Pacemaker.ImportImpact;
 namespace Ocf.Pacemaker;
 
 /// <summary>Adds the tickets of a Booth configuration to an imported cluster, as arbitrated tickets.</summary>
+/// <remarks>
+/// Booth is Pacemaker's ticket manager. Its members are sites, which are clusters that can hold a ticket, and
+/// arbitrators, which only vote. Whatever cannot be imported as it is gets a remark, whose impact (such as
+/// <c>Quorum</c>, <c>Setup</c> or <c>Cosmetic</c>) says what it affects.
+/// </remarks>
 internal sealed class BoothImport(string path, BoothFile file, ClusterConfiguration cluster)
 {
     private const int MaxArbiters = 5;
@@ -14,6 +19,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     private static readonly TimeSpan DefaultExpire = TimeSpan.FromSeconds(600);
 
     private readonly List<ImportRemark> _remarks = [];
+
+    // The imported cluster with the tickets that have been added so far.
     private ClusterConfiguration _cluster = cluster;
 
     /// <summary>Returns the imported cluster with the tickets of the <c>booth.conf</c> whose text is given.</summary>
@@ -113,6 +120,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         }
 
         options.FindAll(each => each.Key is not ("expire" or "acquire-after" or "renewal-freq")).ForEach(ReportIgnored);
+        // The cluster as it will be if the ticket is accepted: arbiters support neither 'freeze' nor 'fence' as the
+        // loss policy, so those become 'stop'.
         var next = _cluster with
         {
             Tickets = [.. _cluster.Tickets
@@ -149,6 +158,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         TimeSpan ReadTime(string key, TimeSpan defaultValue, TimeSpan minimum, string reason)
         {
             var setting = options.FindLast(each => each.Key == key);
+            // An invalid time becomes the largest possible one, so that the next check rejects it too.
             var time = setting is null ? defaultValue : CibValue.ParseDuration(setting.Value) ?? TimeSpan.MaxValue;
             if (time > ArbitratedTicket.MaxDuration)
             {
@@ -168,6 +178,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         if (_cluster.FindArbitratedTicket(ticket.Id) is not null) return "an earlier line defines that ticket";
         if (_cluster.ArbitratedTickets.Count == ArbitratedTicket.MaxCount)
             return $"a cluster has at most {ArbitratedTicket.MaxCount} arbitrated tickets";
+        // The bindings are the resources that depend on this ticket.
         var bindings = TicketBinding.ListAll(_cluster with { ArbitratedTickets = [ticket] });
         if (bindings.Any(each => each.Resource.AllowsMigration)) return "first remove allow-migrate from its resources";
         return Names.Check(ticket.Id, "ticket's name");

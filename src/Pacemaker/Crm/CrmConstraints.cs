@@ -4,6 +4,11 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>Parses the crm shell's constraint statements, including their resource sets, into CIB elements.</summary>
+/// <remarks>
+/// A statement is consumed word by word. Each <c>Take…</c> method consumes the next word if it fits. Otherwise it
+/// returns null or, if it was given a description of what is expected, throws. A "label" is a word that ends in a
+/// colon, and a "pair" has the form <c>NAME=VALUE</c>.
+/// </remarks>
 internal static partial class CrmConstraints
 {
     /// <summary>
@@ -29,9 +34,15 @@ internal static partial class CrmConstraints
             if (words.TakeKeyword("}") is null) throw words.Expected("'}'");
         }
         else if (words.TakeIf(word => word.Text is ['/', _, .., '/']) is { } pattern)
+        {
             location.SetAttributeValue("rsc-pattern", pattern.Text[1..^1]);
-        else location.SetAttributeValue("rsc", words.TakeName("a resource").Text);
+        }
+        else
+        {
+            location.SetAttributeValue("rsc", words.TakeName("a resource").Text);
+        }
 
+        // The options may stand before or after the node or the rules, so they are parsed in both places.
         words.ParseOptions(location, "role", "resource-discovery");
         if (words.TakeScore() is { } score)
             location.Add(new XAttribute("score", score), new XAttribute("node", words.TakeName("a node").Text));
@@ -61,7 +72,8 @@ internal static partial class CrmConstraints
                 "0" => "Optional",
                 _ => null,
             };
-            order.SetAttributeValue(kind is null ? "score" : "kind", kind ?? score);
+            if (kind is null) order.SetAttributeValue("score", score);
+            else order.SetAttributeValue("kind", kind);
         }
 
         return ParseResources(words, order, "action", "first", "then");
@@ -75,6 +87,8 @@ internal static partial class CrmConstraints
     }
 
     /// <summary>Parses the resources of a constraint, either as plain attributes or as resource sets.</summary>
+    /// <param name="words">The rest of the statement.</param>
+    /// <param name="constraint">The element that receives the resources.</param>
     /// <param name="qualifier">What may follow a resource after a colon: <c>role</c> or <c>action</c>.</param>
     /// <param name="resourceAttributes">The attributes that name the resources if there are no sets.</param>
     private static XElement ParseResources(
@@ -104,10 +118,19 @@ internal static partial class CrmConstraints
     {
         var resourceWords = new List<CibWord>();
         while (words.TakeIf(word => !word.Is("}")) is { } word)
-            if (word is { IsPair: true, Name: not ("sequential" or "require-all") }) word.SetOn(constraint);
-            else
-                resourceWords.AddRange(ResourceTokenPattern().Matches(word.Text)
-                    .Select(part => new CibWord(part.Value, word.Line, word.Column + part.Index, int.MaxValue)));
+        {
+            var isConstraintOption = word is { IsPair: true, Name: not ("sequential" or "require-all") };
+            if (isConstraintOption)
+            {
+                word.SetOn(constraint);
+                continue;
+            }
+
+            // A word such as "(a" yields several tokens. Each counts as unquoted, and keeps its own column.
+            resourceWords.AddRange(ResourceTokenPattern().Matches(word.Text).Select(part =>
+                new CibWord(part.Value, word.Line, word.Column + part.Index, UnquotedLength: int.MaxValue)));
+        }
+
         return resourceWords;
     }
 
@@ -117,7 +140,9 @@ internal static partial class CrmConstraints
     /// </summary>
     private static void AddSets(XElement constraint, List<CibWord> resourceWords, string qualifier)
     {
+        // The bracket that has not been closed yet, or null outside brackets.
         var openBracket = default(CibWord);
+        // The set that is being filled, or null if the next resource begins a new one.
         var set = default(XElement);
         foreach (var word in resourceWords.Where(each => !each.Is(SetMark)))
         {
@@ -128,6 +153,7 @@ internal static partial class CrmConstraints
             }
             else if (set is not null && (openBracket?.Text, word.Text) is ("(", ")") or ("[", "]"))
             {
+                // The word closes the open bracket, and with it a set that has at least one resource.
                 openBracket = null;
                 set = null;
             }
@@ -141,6 +167,7 @@ internal static partial class CrmConstraints
             else
             {
                 var (id, value) = SplitQualifier(word, qualifier);
+                // The value is the resource's role or action. All resources of a set have the same one.
                 if (set is null || set.Attribute(qualifier)?.Value != value)
                 {
                     set = word.Element(

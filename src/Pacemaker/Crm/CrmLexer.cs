@@ -12,6 +12,8 @@ namespace Ocf.Pacemaker;
 internal sealed partial class CrmLexer(string text, int firstLine = 1)
 {
     private readonly string[] _lines = PastedText.Lines(text);
+
+    // The reading position: the index of the current line, and the index of the next character in that line.
     private int _lineIndex;
     private int _position;
 
@@ -25,13 +27,18 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
 
     public IEnumerable<CibStatement> Read()
     {
-        var words = new List<CibWord>();
-        var isContinued = false;
+        var words = new List<CibWord>(); // The words of the statement that is being collected.
+        var isContinued = false; // Whether the previous line with content ended with a backslash.
         for (_lineIndex = 0; _lineIndex < _lines.Length; _lineIndex++)
         {
-            _position = (isContinued ? SecondaryPromptPattern() : PromptPattern()).Match(_lines[_lineIndex]).Length;
-            if (RestOfLine.IsWhiteSpace() || (!isContinued && IgnoredLinePattern().IsMatch(RestOfLine))) continue;
-            if (!isContinued && words.Count > 0 && !ContinuationClausePattern().IsMatch(RestOfLine))
+            var promptPattern = isContinued ? SecondaryPromptPattern() : PromptPattern();
+            _position = promptPattern.Match(_lines[_lineIndex]).Length;
+            if (RestOfLine.IsWhiteSpace()) continue;
+            if (!isContinued && IgnoredLinePattern().IsMatch(RestOfLine)) continue;
+
+            // A line such as "params ip=..." continues the statement even if the backslash before it was lost.
+            var continuesStatement = isContinued || ContinuationClausePattern().IsMatch(RestOfLine);
+            if (!continuesStatement && words.Count > 0)
             {
                 yield return new CibStatement(words);
                 words = [];
@@ -52,11 +59,13 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     {
         while (true)
         {
-            _position += RestOfLine.Length - RestOfLine.TrimStart().Length;
+            var blankCount = RestOfLine.Length - RestOfLine.TrimStart().Length;
+            _position += blankCount;
             // '#' begins a comment only before a blank or the end of the line, so that #uname stays a word.
-            if (RestOfLine is [] or ['#'] or ['#', ' ' or '\t', ..] || IsAtContinuation)
-                return RestOfLine.TrimEnd() is [.., '\\'];
-            words.Add(words is [{ Text: "xml" }, ..] ? ReadRestOfLine() : ReadWord());
+            var isAtComment = RestOfLine is ['#'] or ['#', ' ' or '\t', ..];
+            if (RestOfLine.IsEmpty || isAtComment || IsAtContinuation) return RestOfLine.TrimEnd() is [.., '\\'];
+            var isXmlStatement = words is [{ Text: "xml" }, ..];
+            words.Add(isXmlStatement ? ReadRestOfLine() : ReadWord());
         }
     }
 
@@ -65,15 +74,18 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     {
         var word = new CibWord(
             RestOfLine.TrimEnd().TrimEnd('\\').ToString(), _lineIndex + firstLine, _position + 1, UnquotedLength: 0);
+        // Advance by at least one character, so that a rest of only backslashes cannot cause an endless loop.
         _position += Math.Max(1, word.Text.Length);
         return word;
     }
 
+    /// <summary>Reads up to the next blank outside quotes, and removes the quotes and escapes.</summary>
     private CibWord ReadWord()
     {
         var word = new StringBuilder();
         var line = _lineIndex + firstLine;
         var column = _position + 1;
+        // The number of characters before the first quote. It keeps the maximum value if the word has no quote.
         var unquotedPrefixLength = int.MaxValue;
         while (RestOfLine is [var next, ..] && !char.IsWhiteSpace(next) && !IsAtContinuation)
         {

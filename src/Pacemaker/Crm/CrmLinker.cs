@@ -36,9 +36,10 @@ internal static class CrmLinker
     {
         var all = resources.Elements().ToList();
         var byId = all.ToLookup(IdOf);
-        // A container that is printed as XML repeats its members, which also have statements of their own.
-        var references = all.Elements().Where(each => each.Name == CrmResources.ReferenceElementName
-            || (each.Name.LocalName is "primitive" or "group" && byId.Contains(IdOf(each)))).ToList();
+        // A reference is a placeholder that the parser has put where a container names a member. It can also be a copy:
+        // a container that is printed as XML repeats its members, which also have statements of their own.
+        var references = all.Elements().Where(IsReference).ToList();
+        // Detach all resources. After that, a resource has a parent only once it has been moved into a container.
         resources.RemoveNodes();
         foreach (var reference in references)
         {
@@ -48,6 +49,7 @@ internal static class CrmLinker
             var member = byId[id].FirstOrDefault() ?? throw word.Fault($"no statement defines the resource '{id}'");
             if (member.Parent is { } currentContainer)
                 throw word.Fault($"'{id}' is part of '{IdOf(currentContainer)}' already");
+            // Any container may hold a primitive, and a clone (formerly "master") may also hold a group.
             var isAllowed = (containerKind, $"{member.Name}")
                 is (not "primitive", "primitive") or ("clone" or "master", "group");
             if (!isAllowed) throw word.Fault($"a {containerKind} cannot contain the {member.Name} '{id}'");
@@ -55,6 +57,10 @@ internal static class CrmLinker
         }
 
         resources.Add(all.FindAll(each => each.Parent is null));
+
+        bool IsReference(XElement child) =>
+            child.Name == CrmResources.ReferenceElementName
+            || (child.Name.LocalName is "primitive" or "group" && byId.Contains(IdOf(child)));
     }
 
     /// <summary>
@@ -64,9 +70,9 @@ internal static class CrmLinker
     private static void ExpandUntargetedLevels(XElement configuration)
     {
         var nodes = configuration.Elements("nodes").Elements().Attributes("uname").ToList();
-        var levels = configuration.Elements("fencing-topology").Elements().Where(level =>
-            !level.Attributes().Any(each => $"{each.Name}".StartsWith("target", StringComparison.Ordinal))).ToList();
-        if ((long)nodes.Count * levels.Count is 0 or > MaxCopiedLevels)
+        var levels = configuration.Elements("fencing-topology").Elements().Where(level => !HasTarget(level)).ToList();
+        var copyCount = (long)nodes.Count * levels.Count;
+        if (copyCount is 0 or > MaxCopiedLevels)
         {
             levels.ForEach(level => level.SetAttributeValue("target-pattern", ".*"));
             return;
@@ -81,6 +87,10 @@ internal static class CrmLinker
         levels.Remove();
     }
 
+    /// <summary>Whether a fencing level selects its nodes: by name, by pattern or by attribute.</summary>
+    private static bool HasTarget(XElement level) =>
+        level.Attributes().Any(each => $"{each.Name}".StartsWith("target", StringComparison.Ordinal));
+
     /// <summary>
     /// Gives sets and pairs the ids that the crm shell would generate, because a reference may use those ids.
     /// </summary>
@@ -92,6 +102,7 @@ internal static class CrmLinker
             .Where(each => ElementsNeedingIds.Contains(each.Name.LocalName)))
         {
             if ((element.Attribute("id") ?? element.Attribute("id-ref")) is not null) continue;
+            // The id is OWNER-NAME, where the owner is the nearest ancestor with an id. A number makes it unique.
             var owner = element.Ancestors().Select(IdOf).FirstOrDefault(each => each != "", "cib");
             var name = element.Attribute("name")?.Value ?? element.Name.LocalName;
             var stem = $"{owner[..Math.Min(owner.Length, MaxIdPrefixLength)]}-{name}";
@@ -109,19 +120,24 @@ internal static class CrmLinker
     {
         var byId = configuration.Descendants().ToLookup(IdOf);
         var byName = configuration.Descendants("nvpair").ToLookup(each => each.Attribute("name")?.Value);
+        // The total length of the copied values. It is limited, because many references can repeat one long value.
         var copiedLength = 0;
         foreach (var element in configuration.Descendants())
         {
             if (element.Attribute("id-ref") is not { Value: var id } reference) continue;
             var word = CibWord.SourceOf(element);
             if (element.HasElements) throw word.Fault("a reference cannot have content of its own; remove one of them");
-            var candidates = byId[id].Concat(byId[id].Elements()).Concat(byName[id].Count() == 1 ? byName[id] : []);
+            var elementsWithId = byId[id];
+            var uniquePairWithName = byName[id].Count() == 1 ? byName[id] : [];
+            var candidates = elementsWithId.Concat(elementsWithId.Elements()).Concat(uniquePairWithName);
+            // The target must be of the same kind as the referring element, and must not be a reference itself.
             var found = candidates.FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
                 ?? throw word.Fault($"the text does not define '{id}'; use the output of 'cibadmin --query' instead");
             if (IdOf(found) == "") found.SetAttributeValue("id", $"{id}-{found.Name}");
             reference.Value = IdOf(found);
-            if (element.Name != "nvpair" || element.Attribute("name") is null) continue;
-            // A reference with a name of its own shares only the value.
+            var isPairWithOwnName = element.Name == "nvpair" && element.Attribute("name") is not null;
+            if (!isPairWithOwnName) continue;
+            // Such a pair shares only the value, so replace its reference with a copy of that value.
             reference.Remove();
             element.SetAttributeValue("value", found.Attribute("value")?.Value);
             copiedLength += found.Attribute("value")?.Value.Length ?? 0;

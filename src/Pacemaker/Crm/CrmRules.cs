@@ -4,6 +4,11 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>Parses scores and rules in the syntax of the crm shell.</summary>
+/// <remarks>
+/// A statement is consumed word by word. Each <c>Take…</c> method consumes the next word if it fits. Otherwise it
+/// returns null or, if it was given a description of what is expected, throws. A "label" is a word that ends in a
+/// colon, and a "pair" has the form <c>NAME=VALUE</c>.
+/// </remarks>
 internal static class CrmRules
 {
     private static readonly string[] DateParts =
@@ -34,12 +39,14 @@ internal static class CrmRules
         {
             var rule = words.ParseOptions(keyword.Element("rule"), "$id", "$id-ref", "$role", "role");
             parent.Add(rule);
+            // A reference to another rule has no score or expressions of its own.
             if (rule.Attribute("id-ref") is not null) continue;
             var score = words.TakeScore();
             // A label that is not a score names the node attribute that holds the score.
             if (score is null && words.TakeLabel() is { } label) rule.SetAttributeValue("score-attribute", label.Name);
             else rule.SetAttributeValue("score", score ?? "INFINITY");
             rule.Add(ParseExpression(words));
+            // If a second expression follows, the next word is "and" or "or", and all later operators must match it.
             var firstOperator = words.Next?.Text;
             while (words.TakeKeyword("and", "or") is { } booleanOperator)
             {
@@ -51,6 +58,10 @@ internal static class CrmRules
         }
     }
 
+    /// <summary>
+    /// Parses <c>date ...</c>, <c>defined ATTRIBUTE</c>, <c>not_defined ATTRIBUTE</c> or
+    /// <c>ATTRIBUTE [TYPE:]OPERATOR VALUE</c>.
+    /// </summary>
     private static XElement ParseExpression(CibStatement words)
     {
         var first = words.TakeName("an expression, such as '#uname eq NODE'");
@@ -63,10 +74,11 @@ internal static class CrmRules
         var value = words.Take("a value").Text;
         // A value of the form param{NAME} or meta{NAME} refers to a parameter or meta-attribute of the resource.
         var source = value.Split('{') is [("param" or "meta") and var prefix, [.., '}']] ? prefix : null;
+        var operand = source is null ? value : value[(source.Length + 1)..^1]; // The NAME between the braces.
+        var valueType = comparison is [var type, _] ? type : null;
         return first.Element(
-            "expression", ("operation", comparison[^1]), ("attribute", first.Text),
-            ("type", comparison is [var type, _] ? type : null), ("value-source", source),
-            ("value", source is null ? value : value[(source.Length + 1)..^1]));
+            "expression", ("operation", comparison[^1]), ("attribute", first.Text), ("type", valueType),
+            ("value-source", source), ("value", operand));
     }
 
     /// <summary>Whether the word has the form <c>[TYPE:]OPERATOR</c>, such as <c>eq</c> or <c>number:gt</c>.</summary>
@@ -89,6 +101,8 @@ internal static class CrmRules
             return date;
         }
 
+        // "start" and "end" are attributes of the expression. Parts such as "hours" go into a child element: the
+        // duration of a range, or the date_spec of a recurring time.
         var parts = kind.Element(operation == "in_range" ? "duration" : operation);
         while (words.TakePair([.. DateParts, "start", "end"]) is { } pair)
             pair.SetOn(pair.Name is "start" or "end" ? date : parts);

@@ -7,11 +7,17 @@ namespace Ocf.Pacemaker;
 /// statements may be arguments, here-documents, or part of a <see cref="CrmSession"/>. The script may also create
 /// objects with cibadmin(8). <see cref="ShellScript"/> interprets the shell syntax.
 /// </summary>
+/// <remarks>
+/// The crm shell has levels, such as <c>configure</c> and <c>resource</c>, each with its own commands. Only those of
+/// <c>configure</c> can be imported. A session is the transcript of an interactive crm shell, whose prompts show the
+/// level.
+/// </remarks>
 internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> remarks)
 {
     private const string UnsupportedCommandMessage =
         "Ocf does not read it; use the output of 'crm configure show' instead";
 
+    // The commands of a session that have not been applied yet, in the order of the text.
     private Queue<CrmSessionCommand> _sessionCommands = [];
 
     /// <summary>
@@ -32,6 +38,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     public void Read(string text)
     {
         var isSession = CrmSession.Recognizes(text);
+        // Take the commands of a session out of the text. What remains is read as shell commands and prose.
         if (isSession) (_sessionCommands, text) = CrmSession.Split(text);
         var script = new ShellScript(
             ["crm", "cibadmin"], words => HasCommand(words) || CrmText.Recognizes(words), ApplyShellCommand, AddRemark);
@@ -53,10 +60,22 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         {
             _sessionCommands.Dequeue();
             var words = command.Words;
-            if (command.Level == "configure") TryApply(new CibStatement(words), isConfigure: true, command.IsOutput);
-            else if (command.Level == "") ApplyArguments(words, hereDocument: null);
+            if (command.Level == "configure")
+            {
+                // The output of "show" repeats earlier statements, which must not count as duplicates.
+                TryApply(new CibStatement(words), isConfigure: true, mayRedefine: command.IsOutput);
+            }
+            else if (command.Level == "")
+            {
+                // At the top level, a command is like the arguments of a call of crm.
+                ApplyArguments(words, hereDocument: null);
+            }
             else if (!LeavesConfigurationUnchanged(new CibStatement(words)))
-                ApplyArguments([words[0].WithText(command.Level), .. words], hereDocument: null);
+            {
+                // At any other level, treat the command as "crm LEVEL COMMAND".
+                var levelWord = words[0].WithText(command.Level);
+                ApplyArguments([levelWord, .. words], hereDocument: null);
+            }
         }
     }
 
@@ -66,6 +85,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         ApplySessionBefore(commandLine[0].Line);
         if (!commandLine[0].Text.EndsWith("cibadmin", StringComparison.Ordinal))
         {
+            // Skip "crm" itself and its options.
             var arguments = commandLine.Skip(1).SkipWhile(word => word.Text is ['-', ..]).ToList();
             return ApplyArguments(arguments, hereDocument);
         }
@@ -87,6 +107,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         // The statements keep the lines that they have in the script.
         foreach (var statement in new CrmLexer(input.Text, input.Line).Read())
         {
+            // A statement in the text may itself begin with "configure".
             var withoutLevel = ConfigurePattern().IsMatch(statement.Keyword.Text) ? statement.Rest() : statement;
             hasChanged |= TryApply(withoutLevel, isConfigure: true);
         }
@@ -108,6 +129,10 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     private static bool LeavesConfigurationUnchanged(CibStatement words) =>
         NonModifyingCommandPattern().IsMatch($"{words.Keyword.Text} {words.Next?.Text}");
 
+    /// <summary>
+    /// Applies one statement, and returns whether it changed the configuration. <paramref name="isConfigure"/> says
+    /// whether it was given at the level <c>configure</c>. A change at another level is reported as unsupported.
+    /// </summary>
     private bool TryApply(CibStatement words, bool isConfigure, bool mayRedefine = false) =>
         !LeavesConfigurationUnchanged(words) && TryRead(words.Keyword, () =>
         {

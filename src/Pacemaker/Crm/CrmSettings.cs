@@ -6,6 +6,11 @@ namespace Ocf.Pacemaker;
 /// Parses the crm shell's statements for nodes, options, fencing levels, tags, alerts and access rights into CIB
 /// elements, for <see cref="CrmParser"/>.
 /// </summary>
+/// <remarks>
+/// A statement is consumed word by word. Each <c>Take…</c> method consumes the next word if it fits. Otherwise it
+/// returns null or, if it was given a description of what is expected, throws. A "label" is a word that ends in a
+/// colon, and a "pair" has the form <c>NAME=VALUE</c>.
+/// </remarks>
 internal static class CrmSettings
 {
     /// <summary>Parses <c>node [ID:] NAME[:TYPE]</c> and the attribute lists that follow it.</summary>
@@ -28,8 +33,10 @@ internal static class CrmSettings
     /// </summary>
     public static XElement ParseOptionSet(CibStatement words, string kind, string defaultId)
     {
+        // The first word is the id, unless it already belongs to the content: a pair, a rule or a score.
         var id = words.TakeIf(word => !word.IsPair && !word.Is("rule") && CrmRules.ParseScore(word) is null);
         var set = words.ParseSetContent(words.Keyword.Element(kind, ("id", id?.Name)));
+        // A lone word without a colon is more likely a pair that lacks its value than the id of an empty set.
         if (id is { IsLabel: false } && !set.HasElements) throw words.Expected("NAME=VALUE");
         var hasId = (set.Attribute("id") ?? set.Attribute("id-ref")) is not null;
         if (!hasId && set.Element("rule") is null) set.SetAttributeValue("id", defaultId);
@@ -42,6 +49,8 @@ internal static class CrmSettings
     /// </summary>
     public static IEnumerable<XElement> ParseFencingLevels(CibStatement words)
     {
+        // Each turn reads one target and its levels. In "n1: ipmi pdu1,pdu2", for example, node n1 has two levels, of
+        // which the second has two devices.
         do
         {
             var target = words.Next is { } next ? ParseTarget(next) : [];
@@ -54,6 +63,7 @@ internal static class CrmSettings
                     "fencing-level", [.. target, ("index", $"{index}"), ("devices", level.Text)]);
             }
 
+            // Having no level is allowed only if the whole statement is empty.
             if (index == 0 && (target.Length > 0 || words.Next is not null)) throw words.Expected("a fence device");
         }
         while (words.Next is not null);
@@ -118,6 +128,7 @@ internal static class CrmSettings
         {
             var selected = kind.Element($"select_{kind.Text}");
             selection.Add(selected);
+            // A kind may be followed by attribute names in braces. Take throws if the closing brace is missing.
             if (words.TakeKeyword("{") is null) continue;
             while (words.Take("'}'") is var name && !name.Is("}"))
                 selected.Add(name.Element("attribute", ("name", name.Text)));

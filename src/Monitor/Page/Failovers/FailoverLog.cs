@@ -6,6 +6,12 @@ namespace Ocf.Monitor;
 /// Finds failovers by comparing consecutive snapshots. The feed alone is not enough, because it shows when actions on
 /// other nodes are requested, but not when they end.
 /// </summary>
+/// <remarks>
+/// A downtime is a period in which one service (a group, clone or single resource) ran nowhere, or had no primary. It
+/// is "open" until the service is back. A failover is a set of downtimes that began together. For each snapshot, the
+/// log compares every service with its last sighting, adds the downtimes that have begun, and then updates the open
+/// ones.
+/// </remarks>
 internal sealed class FailoverLog
 {
     public const int Capacity = 20;
@@ -20,6 +26,7 @@ internal sealed class FailoverLog
     /// </summary>
     private static readonly TimeSpan ViewConfirmationDelay = TimeSpan.FromSeconds(10);
 
+    /// <summary>The failovers, newest first.</summary>
     private readonly List<(int Number, List<Downtime> Downtimes)> _failovers = [];
 
     /// <summary>The last sighting of each running service, by service id.</summary>
@@ -33,7 +40,10 @@ internal sealed class FailoverLog
     /// <summary>Whether the node has lacked quorum in or since the last snapshot that was evaluated.</summary>
     private bool _lackedQuorum;
 
+    /// <summary>Since when the node has answered reliably without a break. Null while it does not.</summary>
     private DateTimeOffset? _answeringSince;
+
+    /// <summary>The id of the last view that was trusted to be current.</summary>
     private ulong _confirmedView;
     private int _lastFailoverNumber;
 
@@ -44,12 +54,14 @@ internal sealed class FailoverLog
     {
         var isUnreliable = !snapshot.IsAnswering || snapshot.MayBeOutdated();
         _hadObservationGap |= isUnreliable;
-        _answeringSince = isUnreliable ? null : _answeringSince ?? snapshot.TakenAt;
+        if (isUnreliable) _answeringSince = null;
+        else _answeringSince ??= snapshot.TakenAt;
         _lackedQuorum |= !snapshot.Status.Details.IsQuorate;
         if (isUnreliable || !snapshot.Status.IsComplete) return;
         // After a gap in observation, the view is trusted once it has changed, or once enough time has passed.
-        var isViewConfirmed = !_hadObservationGap || snapshot.Status.View != _confirmedView
-            || (snapshot.TakenAt - _answeringSince)?.Duration() >= ViewConfirmationDelay;
+        var hasAnsweredLongEnough = _answeringSince is { } answeringSince
+            && (snapshot.TakenAt - answeringSince).Duration() >= ViewConfirmationDelay;
+        var isViewConfirmed = !_hadObservationGap || snapshot.Status.View != _confirmedView || hasAnsweredLongEnough;
         if (isViewConfirmed) _confirmedView = snapshot.Status.View;
         var services = Service.FindAll(snapshot);
         var evidence = new DowntimeEvidence(snapshot, _hadObservationGap);
@@ -68,13 +80,8 @@ internal sealed class FailoverLog
 
             var downtime = last is null ? null : evidence.FindDowntime(last, service);
             if (downtime is not null) AddDowntime(downtime);
-            if (!isViewConfirmed && downtime is null && last is not null
-                && service.Nodes.SequenceEqual(last.Service.Nodes))
-                sightings[service.Id] = last; // An unconfirmed view does not prove that the service still runs.
-            else if (service.Nodes is not [])
-                sightings[service.Id] = new Sighting(service, downtime is null ? last?.Since ?? now : now, now);
-            else if (service.IsMigrating && last is not null)
-                sightings[service.Id] = last with { At = now };
+            var sighting = GetNextSighting(last, service, hasNewDowntime: downtime is not null, isViewConfirmed, now);
+            if (sighting is not null) sightings[service.Id] = sighting;
         }
 
         UpdateDowntimes(services, evidence, now);
@@ -82,6 +89,24 @@ internal sealed class FailoverLog
         _hadObservationGap = !isViewConfirmed;
         _lackedQuorum = !snapshot.Status.Details.IsQuorate;
         Failovers = [.. _failovers.Select(each => new Failover(each.Number, [.. each.Downtimes]))];
+    }
+
+    /// <summary>Returns the sighting to compare the next snapshot with, or null if the service is down.</summary>
+    private static Sighting? GetNextSighting(
+        Sighting? last, Service service, bool hasNewDowntime, bool isViewConfirmed, DateTimeOffset now)
+    {
+        // If nothing seems to have changed but the view may be outdated, there is no proof that the service still runs.
+        var seemsUnchanged = !hasNewDowntime && last is not null && service.Nodes.SequenceEqual(last.Service.Nodes);
+        if (seemsUnchanged && !isViewConfirmed) return last;
+        if (service.Nodes is not [])
+        {
+            var runningSince = hasNewDowntime || last is null ? now : last.Since;
+            return new Sighting(service, runningSince, now);
+        }
+
+        // During a live migration the service is listed on no node, but it is not down.
+        if (service.IsMigrating && last is not null) return last with { At = now };
+        return null;
     }
 
     /// <summary>Extends or closes the open downtimes, and fills in the causes that were unknown.</summary>
@@ -105,14 +130,18 @@ internal sealed class FailoverLog
     {
         var startingState = service is { NeedsPrimary: true } ? ResourceState.Promoting : ResourceState.Starting;
         var startingNode = service?.Instances.FirstOrDefault(each => each.State == startingState).Node;
-        var target = service is null ? "" : service.Nodes.FirstOrDefault() ?? startingNode ?? downtime.Target;
+        // The target is the node where the service is back, or else where it is starting, or else the one seen earlier.
+        var target = "";
+        if (service is not null) target = service.Nodes.FirstOrDefault() ?? startingNode ?? downtime.Target;
         var isActiveOnTarget = service is not null
             && service.Instances.Any(each => each.Node == target && each.State != ResourceState.Stopped);
+        // The time at which the start was first seen stays valid only while the target is the same.
         var knownStartingAt = target == downtime.Target ? downtime.StartingAt : null;
         return downtime with
         {
             Until = now > downtime.Until ? now : downtime.Until, // The clock may have been set back.
             IsOpen = service is { Nodes: [] },
+            // During a gap or without quorum, the service may have run where this node could not see it.
             IsUpperBound = downtime.IsUpperBound || _hadObservationGap || _lackedQuorum,
             Target = target,
             StartingAt = isActiveOnTarget ? knownStartingAt ?? now : null,
@@ -125,15 +154,22 @@ internal sealed class FailoverLog
     /// </summary>
     private void AddDowntime(Downtime downtime)
     {
-        if (_failovers is [var (_, latest), ..] && (downtime.From - latest[0].From).Duration() <= GroupingWindow
-            && latest.Exists(each => each.IsOpen || each.Until >= downtime.From)
-            && !latest.Exists(each => each.Service == downtime.Service))
+        if (_failovers is [var (_, latest), ..] && BelongsToFailover(downtime, latest))
         {
             latest.Add(downtime);
             return;
         }
 
-        _failovers.Insert(0, (++_lastFailoverNumber, [downtime]));
+        _lastFailoverNumber++;
+        _failovers.Insert(0, (_lastFailoverNumber, [downtime]));
         if (_failovers.Count > Capacity) _failovers.RemoveAt(Capacity);
+    }
+
+    private static bool BelongsToFailover(Downtime downtime, List<Downtime> failover)
+    {
+        var beganTogether = (downtime.From - failover[0].From).Duration() <= GroupingWindow;
+        var overlaps = failover.Exists(each => each.IsOpen || each.Until >= downtime.From);
+        var repeatsService = failover.Exists(each => each.Service == downtime.Service);
+        return beganTogether && overlaps && !repeatsService;
     }
 }

@@ -4,8 +4,14 @@ using static Ocf.Monitor.Wording;
 namespace Ocf.Monitor;
 
 /// <summary>Renders the recent failovers, each on a timeline like that of a rehearsal report.</summary>
+/// <remarks>
+/// A failover is a set of downtimes that began together, one for each affected service. A downtime is "open" while the
+/// service is still down. Its source is the node where the service ran before, and its target the node where it starts
+/// again. A band is one labelled period in a row of the timeline.
+/// </remarks>
 internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
 {
+    /// <summary>The most downtimes that the chart of one failover shows.</summary>
     private const int MaxServices = 3;
 
     public Html Render()
@@ -24,7 +30,10 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
         var cause = failover.Downtimes.OrderBy(each => each.From).FirstOrDefault(each => each.Cause != "")?.Cause;
         Html omissionNote =
             $"""<p class="quiet">The {MaxServices} longest of {Count(worstFirst.Length, "downtime")}.</p>""";
-        var timePrefix = worstFirst.MinBy(each => each.From)?.DiscoveredAt is null ? "" : "not observed, after ";
+        // DiscoveredAt is set only for a downtime that began while the monitor could not observe the cluster.
+        var beganUnobserved = worstFirst.MinBy(each => each.From)?.DiscoveredAt is not null;
+        var timePrefix = beganUnobserved ? "not observed, after " : "";
+        // Only the newest failover is shown expanded.
         var openAttribute = failover.Number == history.Failovers[0].Number ? " open" : "";
         var services = ListFirst(failover.Downtimes.Select(each => each.Service), 3);
         var chart = CreateChart(failover, [.. worstFirst.Take(MaxServices)]);
@@ -43,7 +52,9 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
         var start = failover.From.UtcTicks;
         var end = failover.Until.UtcTicks;
         var margin = BandChart.MarginOf(end - start);
-        var chart = new BandChart(start - margin, failover.IsOpen ? end : Math.Clamp(now.UtcTicks, end, end + margin));
+        // After a failover that is over, the chart goes on for the margin, but not into the future.
+        var chartEnd = failover.IsOpen ? end : Math.Clamp(now.UtcTicks, end, end + margin);
+        var chart = new BandChart(start - margin, chartEnd);
         foreach (var each in shown) chart.AddRow(each.Service, GetBands(each));
         foreach (var node in shown.Select(each => each.Source).Union(shown.Select(each => each.Target)))
         {
@@ -69,8 +80,11 @@ internal sealed class FailoverSection(RecentHistory history, DateTimeOffset now)
             [.. history.Failovers.SelectMany(each => each.Downtimes).Where(each => each.Service == downtime.Service)];
         // The list is newest first, so the previous downtime has the next index.
         var index = Array.IndexOf(serviceDowntimes, downtime);
-        var previousEnd = serviceDowntimes.ElementAtOrDefault(index + 1)?.Until ?? history.Since ?? downtime.From;
-        var nextStart = serviceDowntimes.ElementAtOrDefault(index - 1)?.From.UtcTicks ?? long.MaxValue;
+        var previous = serviceDowntimes.ElementAtOrDefault(index + 1);
+        var next = serviceDowntimes.ElementAtOrDefault(index - 1);
+        // Without an earlier downtime, the service has been running since the monitor started.
+        var previousEnd = previous?.Until ?? history.Since ?? downtime.From;
+        var nextStart = next?.From.UtcTicks ?? long.MaxValue;
         yield return new Band(previousEnd.UtcTicks, start, "active", $"on {downtime.Source}");
         yield return new Band(start, end, "outage", downtime.Summary);
         if (downtime.IsOpen) yield break;

@@ -7,6 +7,7 @@ namespace Ocf.Monitor;
 /// <summary>Renders the summary tiles at the top of the page, and the findings that need attention.</summary>
 internal sealed class OverviewSection(Assessment cluster)
 {
+    // The first findings are always shown. Further ones, up to the maximum, are in a collapsed list.
     private const int ShownFindings = 6, MaxFindings = 100;
 
     public Html Render() => $"""
@@ -75,13 +76,14 @@ internal sealed class OverviewSection(Assessment cluster)
     {
         var all = cluster.Resources;
         if (all.Length == 0) return RenderTile("resources", "Resources", HealthLevel.Inactive, "none", "configured");
+        // The health levels are ordered by severity, so a level above Ok is a problem.
         var runningUnhealthy = all.Count(each => each.Level > HealthLevel.Ok && each.Resource.RunsOn.Any());
         var disabled = all.Count(each => each.Level == HealthLevel.Inactive);
         var running = all.Count(each => each.Resource.RunsOn.Any());
         var note = "running";
         if (runningUnhealthy > 0) note = $"running, {runningUnhealthy:N0} to check";
         else if (disabled > 0) note = $"running, {disabled:N0} more idle";
-        var worstLevel = all[0].Level;
+        var worstLevel = all[0].Level; // The resources are sorted worst first.
         return RenderTile("resources", "Resources", worstLevel, $"{running:N0} of {all.Length - disabled:N0}", note);
     }
 
@@ -96,6 +98,7 @@ internal sealed class OverviewSection(Assessment cluster)
         return RenderTile("fencing", "Fence devices", devices.Max(), $"{usable} of {devices.Length}", "usable");
     }
 
+    /// <summary>Renders the forecast of whether all services would survive the failure of any one node.</summary>
     private Html RenderSurvivalTile()
     {
         var all = cluster.Survival;
@@ -110,6 +113,7 @@ internal sealed class OverviewSection(Assessment cluster)
             RenderTile("survival", "Next failure", level, answer, note);
     }
 
+    /// <summary>Renders a tile that links to the page's section with the id <paramref name="section"/>.</summary>
     private static Html RenderTile(string section, string title, HealthLevel level, string value, string note) => $"""
         <a class="card {level}" href="#{section}"><span>{title}</span>
         <b class="sign">{value}</b><span class="quiet">{note}</span></a>

@@ -4,6 +4,8 @@ using static Ocf.Monitor.Wording;
 namespace Ocf.Monitor;
 
 /// <summary>One reader's filter and expanded rows in the resource list.</summary>
+/// <param name="Filter">Words separated by spaces, all of which a resource must match.</param>
+/// <param name="ShowsAll">Whether the reader has asked for all matching rows, and not only the first ones.</param>
 /// <param name="Opened">
 /// For each expanded resource, the placement verdict on each node; null while the node is still computing it.
 /// </param>
@@ -20,6 +22,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
     {
         var words = query.Filter.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         ResourceVerdict[] matching = [.. cluster.Resources.Where(each => words.All(word => Matches(each, word)))];
+        // A row that the reader has expanded stays visible, even if it is not among the first ones.
         var shown = matching.Where(
             (each, index) => query.ShowsAll || index < ShownRows || query.Opened.ContainsKey(each.Resource.Id));
         var count = (words.Length == 0 ? "" : $"{matching.Length:N0} of ") + $"{cluster.Resources.Length:N0}";
@@ -52,11 +55,14 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
     {
         var resource = verdict.Resource;
         var id = verdict.Resource.Id;
+        // False sorts first, so instances in a notable state, such as a primary, come before those that merely run.
         var nodes = resource.Instances.Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
             .OrderBy(each => each.State == ResourceState.Started)
             .Select(each => each.State == ResourceState.Promoted ? $"{each.Node} (primary)" : each.Node);
+        // The obstacle says why the resource cannot run, and is empty if nothing prevents it.
         var reason = resource.Obstacle != "" ? resource.Obstacle : cluster.Snapshot.Reasons.GetValueOrDefault(id);
         var isOpen = query.Opened.TryGetValue(id, out var placements);
+        // A collapsed row shows only the most recent failure.
         var failures = Html.Each(DescribeFailures(resource).Take(isOpen ? int.MaxValue : 1), RenderFailure);
         return $"""
             <details data-resource="{id}" data-runs-on="{string.Join(' ', resource.RunsOn)}" data-key="{id}"
@@ -103,6 +109,7 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
             """;
     }
 
+    /// <summary>Renders a ban or move. Its <c>Until</c> is in Unix seconds, and zero if it does not expire.</summary>
     private Html RenderLocation(LocationSummary location)
     {
         var roleNote = location.IsPromotedOnly ? " for the primary" : "";
@@ -117,9 +124,11 @@ internal sealed class ResourceSection(Assessment cluster, ResourceQuery query)
     {
         if (placements is null) return $"<li>Asking the node…</li>";
         if (placements.Count == 0) return $"<li>The node cannot explain the placement now.</li>";
+        // The nodes on which the resource is not stopped come first, and then the others by their score.
+        var bestFirst = placements.OrderByDescending(each => (resource.MayBeOn(each.Node), each.Score));
+        var nodesByVerdict = bestFirst.GroupBy(each => each.Text + FormatScore(each.Score));
         return Html.Each(
-            placements.OrderByDescending(each => (resource.MayBeOn(each.Node), each.Score))
-                .GroupBy(each => each.Text + FormatScore(each.Score)),
+            nodesByVerdict,
             group => $"<li>{string.Join(", ", group.Select(each => each.Node))}: <b>{group.Key}</b></li>");
     }
 

@@ -5,6 +5,12 @@ using Ocf.Resources;
 namespace Ocf.Monitor;
 
 /// <summary>Builds the OCF-MIB tables of the cluster, its nodes, links, views and zones from a snapshot.</summary>
+/// <remarks>
+/// A builder is created with the table's number in the MIB, its name, its rows and its description. Each further call
+/// adds a column with a name, a function that reads the value from a row, and a description. The method gives the
+/// column's type: <c>Truth</c> is SNMP's Boolean, <c>Choice</c> an enumeration, and <c>Key</c> and <c>Index</c> are a
+/// text and a number that identify the row.
+/// </remarks>
 internal static class MembershipTables
 {
     public static MibTable[] Build(Snapshot snapshot) =>
@@ -82,6 +88,7 @@ internal static class MembershipTables
         yield return new(peer, Network: "", state, peer.Missed);
         foreach (var each in peer.Networks)
         {
+            // A network that is up for the peer's packets counts as lossy if the peer reports problems with ours.
             var isImpaired = each is { Condition: NetworkCondition.Up, IsImpairedThere: true };
             yield return new(peer, each.Network, isImpaired ? NetworkCondition.Lossy : each.Condition, each.Missed);
         }
@@ -109,5 +116,9 @@ internal static class MembershipTables
         .Choice<LossEffect>("Loss", row => row.Loss, "What the loss of the whole zone would mean for the other nodes.")
         .Build();
 
+    /// <summary>
+    /// A row of the link table. <paramref name="Network"/> is empty for all networks together, and
+    /// <paramref name="Missed"/> counts the recent heartbeats that were lost or late.
+    /// </summary>
     private sealed record Link(PeerEvidence Peer, string Network, NetworkCondition State, int Missed);
 }

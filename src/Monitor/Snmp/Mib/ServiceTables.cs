@@ -3,6 +3,12 @@ using Ocf.Monitoring;
 namespace Ocf.Monitor;
 
 /// <summary>Builds the OCF-MIB tables of process groups, locks, transactions, components and counters.</summary>
+/// <remarks>
+/// A builder is created with the table's number in the MIB, its name, its rows and its description. Each further call
+/// adds a column with a name, a function that reads the value from a row, and a description. The method gives the
+/// column's type: <c>Truth</c> is SNMP's Boolean, and <c>Key</c> and <c>Index</c> are a text and a number that identify
+/// the row.
+/// </remarks>
 internal static class ServiceTables
 {
     public static MibTable[] Build(Snapshot snapshot) =>
@@ -26,6 +32,7 @@ internal static class ServiceTables
             $"The first {Inventory.MaxMembers} members of process groups.")
         .Key("Group", row => row.Name, "The name of the group.")
         .Key("Node", row => row.member.Node, "The node of the member.")
+        // The member's number has 64 bits, but an SNMP index has only 32, so it is split into two.
         .Index("NumberHigh", row => (long)(row.member.Number >> 32), "The upper half of its number on that node.")
         .Index("NumberLow", row => (long)(row.member.Number & uint.MaxValue), "The lower half of that number.")
         .Number("ProcessId", row => row.member.ProcessId, "Its process id; zero if unknown.")

@@ -7,12 +7,21 @@ namespace Ocf.Native;
 /// <summary>
 /// Implements a <c>corosync_cfg_handle_t</c>. A node's leave is presented to the client as a Corosync shutdown.
 /// </summary>
+/// <remarks>
+/// A client that tracks shutdowns watches the steps of the node's leave. In the step <c>Validate</c> the node asks
+/// whether it may leave, and the client can veto. In the step <c>Start</c> the leave is decided, and the node waits for
+/// the client to finish its work. The client ends either step with <see cref="Reply"/>.
+/// </remarks>
+/// <param name="onShutdown">The address of the client's shutdown callback, or zero if it has none.</param>
 internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
 {
     // The flags that Corosync passes to the shutdown callback.
     private const int ShutdownRequest = 0, ShutdownRegardless = 1;
 
+    // The number of the call that watches the node's leave. Null while the client does not track shutdowns.
     private ulong? _leaveWatchCall;
+
+    // The step that the node announced last, with the number that a reply to it must quote.
     private LeaveStepTold _leaveStep = new(LeaveStep.Staying, Number: 0);
 
     /// <summary>
@@ -22,6 +31,7 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     public CfgAddress[] GetAddresses(uint id)
     {
         var number = ReadNodes().Get(id).Number;
+        // Only if the local node's release cannot answer, resolve the configured addresses in this process.
         var found = RequestAddresses(number) ?? ReadConfiguration().Nodes[number].Addresses.Select(Resolve);
         var addresses = found.Select(each => new CfgAddress(each)).ToArray();
         if (addresses.Length == 0)
@@ -41,8 +51,9 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
             new CfgNodeStatus { Version = version, Id = NodeList.ToCorosyncId(node.Number), IsReachable = isReachable };
         foreach (var (ring, address) in configured[node.Number].Addresses.Index())
         {
-            var isConnected =
-                isReachable && peer?.Networks.ElementAtOrDefault(ring)?.Condition != NetworkCondition.Down;
+            // The local node has no peer entry, so all its links count as connected.
+            var isNetworkDown = peer?.Networks.ElementAtOrDefault(ring)?.Condition == NetworkCondition.Down;
+            var isConnected = isReachable && !isNetworkDown;
             var localAddress = configured[nodes.Self.Number].Addresses[ring];
             status.Links[ring] = new CfgLink(isConnected, localAddress, address);
         }
@@ -78,6 +89,7 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         }
     }
 
+    /// <summary>Answers the pending step of the node's leave with the client's consent or veto.</summary>
     public void Reply(bool agrees)
     {
         lock (Gate)
@@ -96,7 +108,7 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
     /// </summary>
     private static IEnumerable<IPAddress>? RequestAddresses(int number)
     {
-        using var connection = new CfgHandle(0);
+        using var connection = new CfgHandle(onShutdown: 0);
         try
         {
             return connection.Ask<AddressesTold>(new GetAddresses(number)).Addresses.Select(IPAddress.Parse);
@@ -107,6 +119,7 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         }
     }
 
+    /// <summary>Resolves a host name. It prefers an address that is not a loopback, and then IPv4 to IPv6.</summary>
     private static IPAddress Resolve(string host) =>
         Dns.GetHostAddresses(host).OrderBy(IPAddress.IsLoopback).ThenBy(each => each.AddressFamily).First();
 

@@ -9,6 +9,11 @@ namespace Ocf.Native;
 /// background thread does it for them. Otherwise accepted messages would wait for the next dispatch, and the node would
 /// evict a member that is merely busy.
 /// </summary>
+/// <remarks>
+/// CPG is Corosync's API for process groups, and a "ring" is its word for a view. A message is "accepted" once
+/// <see cref="Send"/> has put it into the member's outbox, where it stays until the node has ordered it. The member is
+/// "backlogged" while too many received messages wait for the client to dispatch them.
+/// </remarks>
 internal sealed class CpgHandle : CorosyncHandle
 {
     // The shortest and the longest pause of the background thread.
@@ -18,7 +23,11 @@ internal sealed class CpgHandle : CorosyncHandle
     private static readonly ConcurrentDictionary<string, CpgHandle> HandlesByGroup = [];
 
     private readonly CpgCallbacks _callbacks;
+
+    // Ends the pause of the background thread, when there is something to send.
     private readonly ManualResetEventSlim _wakePump = new(initialState: false, spinCount: 0);
+
+    // The latest membership in a group, even if it is over. Null until the first join.
     private CpgMember? _member;
 
     public CpgHandle(CpgModel model)
@@ -63,7 +72,8 @@ internal sealed class CpgHandle : CorosyncHandle
             ThrowIfFailed();
             lock (HandlesByGroup)
             {
-                if (ActiveMember is not null || HandlesByGroup.GetValueOrDefault(group)?.ActiveMember?.Group == group)
+                var isProcessInGroup = HandlesByGroup.GetValueOrDefault(group)?.ActiveMember?.Group == group;
+                if (ActiveMember is not null || isProcessInGroup)
                     throw new CsException(CsError.Exist, "the handle is in a group, or the process is in this one");
                 UnregisterGroup();
                 member = new CpgMember(this, _callbacks, Rings, group);
@@ -94,6 +104,7 @@ internal sealed class CpgHandle : CorosyncHandle
 
     public unsafe CsError Send(CpgGuarantee guarantee, ReadOnlySpan<IoVector> parts)
     {
+        // Only the guarantees from Unordered to Safe are defined.
         if (guarantee is < CpgGuarantee.Unordered or > CpgGuarantee.Safe) return CsError.InvalidParam;
         var length = 0L;
         foreach (var part in parts) length += Arguments.ReadBytes((void*)part.Start, part.Length).Length;
@@ -140,6 +151,7 @@ internal sealed class CpgHandle : CorosyncHandle
 
     private void UnregisterGroup()
     {
+        // This removes the entry only if it is still this handle's. Another handle may have joined the group since.
         if (_member is not null) HandlesByGroup.TryRemove(new(_member.Group, this));
     }
 
@@ -164,15 +176,19 @@ internal sealed class CpgHandle : CorosyncHandle
             bool hasRead, isIdle;
             lock (Gate)
             {
+                // If the count has changed, a thread of the client is reading. A backlogged member reads nothing more.
                 var shouldRead = member.AnswerCount == seenAnswerCount && !member.IsBacklogged;
                 hasRead = shouldRead && Receive();
                 member.SendPending();
+                // The turn is idle if no thread, including this one, has handled an answer since the last turn.
                 isIdle = member.AnswerCount == seenAnswerCount;
                 if (isIdle) _wakePump.Reset();
                 seenAnswerCount = member.AnswerCount;
             }
 
+            // Data is arriving and nothing waits to be sent, so read on without a pause.
             if (hasRead && member.Outbox.IsEmpty) continue;
+            // After an idle turn, wait for the length of the pause. Wait returns true if a send or leave ends it early.
             var hasStayedIdle = isIdle && !_wakePump.Wait(pause);
             if (hasStayedIdle)
             {

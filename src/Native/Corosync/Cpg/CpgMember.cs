@@ -8,6 +8,11 @@ namespace Ocf.Native;
 /// <summary>
 /// One membership of a handle in a process group, from join to leave. Turns the node's answers into CPG callbacks.
 /// </summary>
+/// <remarks>
+/// CPG is Corosync's API for process groups, and a "ring" is its word for a view. All events of the group arrive as
+/// answers to the one call that joined it: first the list of members, then the view, which completes the join, and
+/// after that messages and changes of the members. The last answer to that call ends the membership.
+/// </remarks>
 internal sealed class CpgMember
 {
     /// <summary>
@@ -22,12 +27,18 @@ internal sealed class CpgMember
     private readonly GroupReader _reader;
     private readonly ulong _joinCall;
     private IReadOnlyList<GroupMember> _members = [];
+
+    // The size of the messages whose callbacks wait for a dispatch.
     private long _pendingBytes;
+
+    // Whether the request to leave is under way or has succeeded. It is reset if the node refuses, to allow a retry.
     private bool _isLeaveRequested;
 
-    // During a view change, the nodes that continue into the next view. Null once the members on all other nodes have
-    // been reported as gone.
+    // During a view change, the nodes that continue into the next view. Null outside a view change, which ends once the
+    // members on all other nodes have been reported as gone.
     private NodeSet? _survivingNodes;
+
+    // Whether the next view has begun since the previous one ended.
     private bool _hasViewBegun;
 
     public CpgMember(CorosyncHandle handle, CpgCallbacks callbacks, CpgRings rings, string group)
@@ -49,6 +60,7 @@ internal sealed class CpgMember
 
     public bool HasJoined { get; private set; }
 
+    /// <summary>Whether the client has asked to leave. The request is sent once the outbox is empty.</summary>
     public bool IsLeaving { get; set; }
 
     /// <summary>Whether the member has left, or was refused or expelled.</summary>
@@ -57,6 +69,7 @@ internal sealed class CpgMember
     /// <summary>The number of answers so far, by which the background thread sees whether others are reading.</summary>
     public long AnswerCount { get; private set; }
 
+    /// <summary>Whether too many received messages wait for the client to dispatch them.</summary>
     public bool IsBacklogged => Volatile.Read(ref _pendingBytes) >= MaxPendingBytes;
 
     /// <summary>
@@ -66,9 +79,10 @@ internal sealed class CpgMember
     {
         Outbox.Send();
         var shouldRequestLeave = IsLeaving && !_isLeaveRequested && !IsOver && Outbox.IsEmpty;
+        // Own is this process as a member of the group, and is null until the node has reported the join.
         if (!shouldRequestLeave || _reader.Own is not { } own) return;
-        // Leave by expelling itself, so that it receives all messages ordered before the leave. Cancelling the call
-        // would end delivery at once.
+        // The member leaves by expelling itself, so that it receives all messages that are ordered before the leave.
+        // Cancelling the join call would end delivery at once.
         _isLeaveRequested = true;
         _handle.BeginCall(
             new ActInGroup(Group, _joinCall, GroupItemKind.Expelled, own.Call, Content: default, IsPart: false),
@@ -80,6 +94,7 @@ internal sealed class CpgMember
         AnswerCount++;
         IsOver = response.IsLast;
         Outbox.IsDeliveryExpected = false;
+        // An expulsion is how a leave ends (see SendPending). Any other end of the membership is an error.
         var isExpelled = response.Answer is SaidInGroup { Outcome: GroupOutcome.Expelled };
         if (HasJoined && response.IsLast && !isExpelled)
             throw new CsException(CsError.Library, $"the node has removed this process from '{Group}'");
@@ -93,10 +108,12 @@ internal sealed class CpgMember
                     _members = part.Members;
                     break;
                 case GroupView view when !HasJoined && _reader.Own is { } own:
+                    // The list of members is complete. Report it, with this process as the only one that has joined.
                     HasJoined = true;
                     Post(new GroupMembers(_members, [own], Gone: [], view.View));
                     if (_callbacks.WantsInitialRing) _rings.Post(view.View, view.Nodes);
                     break;
+                // An event in which nobody joins or leaves only changes a member's text, which CPG does not report.
                 case GroupMembers change when change.Joined.Count + change.Gone.Count > 0:
                     _members = change.Members;
                     Post(change);
@@ -119,6 +136,7 @@ internal sealed class CpgMember
         }
         _hasViewBegun |= answer is GroupViewBegins;
         if (_survivingNodes is not { } survivingNodes) return;
+        // All losses have been reported once no remaining member is on a node that dropped out of the view.
         var areLossesReported =
             IsOver || (_hasViewBegun && _members.All(each => survivingNodes.Contains(each.Call.Node)));
         if (areLossesReported) _survivingNodes = null;

@@ -16,9 +16,9 @@ internal static class FenceRace
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
         var devices = files.EnabledFenceDevices.ToList();
-        if (files.Members.Count != 2 || devices.Count == 0
-            || !files.IsOptionTrue("stonith-enabled", defaultValue: true))
-            yield break;
+        var isPairWithFencing = files.Members.Count == 2 && devices.Count > 0
+            && files.IsOptionTrue("stonith-enabled", defaultValue: true);
+        if (!isPairWithFencing) yield break;
         var hasPriorityDelay = files.FindOption("priority-fencing-delay") is { } delay
             && Written.Milliseconds(ClusterFiles.GetAttribute(delay, "value")) > 0;
         if (hasPriorityDelay) yield break;
@@ -46,13 +46,18 @@ internal static class FenceRace
         if (delays.Exists(each => each.Ms is null)) return null;
         // A device without a list of hosts may serve either node, so any difference may decide the race. Otherwise,
         // compare the longest delay of each node.
-        var compared = devices.Exists(device => UnfencedNode.HostsOf(files, device) is null)
+        var hasDeviceWithoutHosts = devices.Exists(device => UnfencedNode.HostsOf(files, device) is null);
+        var compared = hasDeviceWithoutHosts
             ? delays.Select(each => each.Ms)
             : delays.GroupBy(each => each.Node, (_, nodeDelays) => nodeDelays.Max(each => each.Ms));
-        return compared.Distinct().ToList() is [var common] ? common : null;
+        var distinctDelays = compared.Distinct().ToList();
+        return distinctDelays is [var common] ? common : null;
     }
 
-    /// <summary>Returns the sum of the fencer's and the agent's delay for a target, or null if it is random.</summary>
+    /// <summary>
+    /// Returns how long a device waits before it fences a target, or null if the time is random. This is the sum of
+    /// Pacemaker's own delay (<c>pcmk_delay_base</c> and <c>pcmk_delay_max</c>) and the fence agent's <c>delay</c>.
+    /// </summary>
     private static long? DelayMs(ClusterFiles files, XElement device, string target)
     {
         var text = files.FindParameterValue(device, "pcmk_delay_base") ?? "";
@@ -62,9 +67,11 @@ internal static class FenceRace
             : text;
         var baseMs = Written.Milliseconds(targetDelay ?? "");
         var maxMs = Written.Milliseconds(files.FindParameterValue(device, "pcmk_delay_max") ?? "");
-        // A maximum above the base adds a random delay. A maximum below it caps the base.
+        // A maximum above the base adds a random delay. A maximum below it caps the base. Zero means that none is set.
         if (maxMs > baseMs) return null;
-        return (maxMs > 0 ? maxMs : baseMs) + Written.Milliseconds(files.FindParameterValue(device, "delay") ?? "");
+        var pacemakerMs = maxMs > 0 ? maxMs : baseMs;
+        var agentMs = Written.Milliseconds(files.FindParameterValue(device, "delay") ?? "");
+        return pacemakerMs + agentMs;
     }
 
     /// <summary>

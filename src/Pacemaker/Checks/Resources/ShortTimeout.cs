@@ -40,11 +40,12 @@ internal static class ShortTimeout
         AgentMetadata agent, ModelResource resource, string action, OperationDefinition? operation,
         string defaultTimeout)
     {
-        var actualMs = Written.Milliseconds(
-            operation?.Timeout ?? operation?.Meta.ValueOf("timeout") ?? operation?.Parameters.ValueOf("timeout")
-            ?? defaultTimeout);
-        if (agent.TimeoutOf(action, operation?.Role ?? Role.Unknown) is not { } recommendedMs
-            || actualMs >= recommendedMs) return null;
+        // The timeout may be an attribute of the operation, one of its meta-attributes, or one of its parameters.
+        var ownTimeout =
+            operation?.Timeout ?? operation?.Meta.ValueOf("timeout") ?? operation?.Parameters.ValueOf("timeout");
+        var actualMs = Written.Milliseconds(ownTimeout ?? defaultTimeout);
+        if (agent.TimeoutOf(action, operation?.Role ?? Role.Unknown) is not { } recommendedMs) return null;
+        if (actualMs >= recommendedMs) return null;
         return Mistake.Warning(
                 new(resource) { Operation = operation, Attribute = "timeout" },
                 $"{action} of '{resource.Id}' may take {FormatSeconds(actualMs)}, and its agent asks for "
