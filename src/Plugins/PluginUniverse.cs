@@ -78,16 +78,18 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
     }
 
     /// <summary>
-    /// Resolves the name of the exported type. This is a separate method, because a closure that the load context
-    /// shared with the assembly would keep both loaded.
+    /// Finds the exported type by its name, which may also name another assembly. This must not be inlined into
+    /// <see cref="LoadAssembly"/>: the compiler would put the captured assembly into the same closure as the load
+    /// context's <c>Resolving</c> handler, and that reference would keep the plug-in from ever being unloaded.
     /// </summary>
     private static Type? FindType(string name, Assembly plugin, AssemblyLoadContext context) => Type.GetType(
         name, context.LoadFromAssemblyName,
         (namedAssembly, type, _) => (namedAssembly ?? plugin).GetType(type, throwOnError: true));
 
     /// <summary>
-    /// Resolves the testbed's libraries. A plug-in that contains code for scenarios needs them on a node too, and the
-    /// node's program does not reference them.
+    /// Loads <c>Ocf.Scenarios</c> or <c>Ocf.Sim</c> from beside this program, and returns null for any other assembly.
+    /// A plug-in that also contains code for test scenarios needs these libraries even when it runs on a real node, and
+    /// the node's program does not reference them.
     /// </summary>
     private static Assembly? ResolveTestbedAssembly(AssemblyName name, string plugin)
     {

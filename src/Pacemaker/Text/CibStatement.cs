@@ -3,10 +3,12 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// A cursor over the words of one statement. A parser consumes the words after the keyword from left to right.
+/// A cursor over the words of one crmsh or pcs statement. The first word is its keyword, and a parser consumes the
+/// other words from left to right. Syntax errors are thrown as <see cref="CibFault"/>.
 /// </summary>
 internal sealed class CibStatement(IReadOnlyList<CibWord> words)
 {
+    /// <summary>The index of the next word to consume. It starts after the keyword.</summary>
     private int _next = 1;
 
     public CibWord Keyword => words[0];
@@ -14,7 +16,10 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
     /// <summary>The next word, which is not consumed yet. Null at the end of the statement.</summary>
     public CibWord? Next => _next < words.Count ? words[_next] : null;
 
-    /// <summary>Returns the statement without its keyword, or this statement if it has only the keyword.</summary>
+    /// <summary>
+    /// Returns the statement that starts at the second word, which becomes its keyword. Returns this statement if it
+    /// has only one word.
+    /// </summary>
     public CibStatement Rest() => words.Count > 1 ? new([.. words.Skip(1)]) : this;
 
     /// <summary>Consumes and returns the next word if it matches. Otherwise returns null.</summary>
@@ -42,10 +47,12 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
         return false;
     }
 
+    /// <summary>Consumes and returns the next word if it is a NAME=VALUE pair. Otherwise returns null.</summary>
     /// <param name="names">The acceptable names. If there are none, any pair is accepted.</param>
     public CibWord? TakePair(params string[] names) =>
         TakeIf(word => word.IsPair && (names.Length == 0 || names.Contains(word.Name)));
 
+    /// <summary>Consumes and returns the next word if it ends in a colon. Otherwise returns null.</summary>
     public CibWord? TakeLabel() => TakeIf(word => word.IsLabel);
 
     /// <summary>Consumes any word. At the end it throws a fault that asks for <paramref name="expectation"/>.</summary>
@@ -55,7 +62,7 @@ internal sealed class CibStatement(IReadOnlyList<CibWord> words)
     public CibWord TakeName(string expectation) =>
         TakeIf(word => word is { IsPair: false, IsLabel: false, Text: not "" }) ?? throw Expected(expectation);
 
-    /// <summary>Starts the element of a statement whose second word is its id.</summary>
+    /// <summary>Consumes the next word as an id, and creates the XML element with that name and id.</summary>
     public XElement BeginElement(string element) => Keyword.Element(element, ("id", TakeName("an id").Text));
 
     /// <summary>Consumes pairs and sets them as XML attributes of the element. Returns the element.</summary>

@@ -4,15 +4,27 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>A word of crmsh or pcs text without its quotes, and its position in that text for error messages.</summary>
-/// <param name="UnquotedLength">The number of characters before its first quote.</param>
+/// <param name="UnquotedLength">
+/// The number of characters before its first quote. It is at least the length of the text if the word had no quotes.
+/// </param>
 internal sealed record CibWord(string Text, int Line, int Column, int UnquotedLength)
 {
     private const int MaxShownLength = 60;
 
-    /// <summary>Whether it is NAME=VALUE. A plain name may be in quotes too.</summary>
-    public bool IsPair => Text.IndexOf('=') is > 0 and var equalsIndex
-        && (equalsIndex < UnquotedLength
-            || Text[..equalsIndex].All(each => char.IsLetterOrDigit(each) || "-_.#".Contains(each)));
+    /// <summary>
+    /// Whether the word is NAME=VALUE. If the '=' was inside or after quotes, the word counts as a pair only if NAME
+    /// looks like an identifier: <c>"ip=10.0.0.1"</c> is a pair, and <c>"a b=c"</c> is not.
+    /// </summary>
+    public bool IsPair
+    {
+        get
+        {
+            var equalsIndex = Text.IndexOf('=');
+            if (equalsIndex <= 0) return false;
+            if (equalsIndex < UnquotedLength) return true;
+            return Text[..equalsIndex].All(each => char.IsLetterOrDigit(each) || "-_.#".Contains(each));
+        }
+    }
 
     /// <summary>Whether it ends in a colon, as scores and some ids do.</summary>
     public bool IsLabel => !IsPair && Text is [_, .., ':'];
@@ -40,7 +52,10 @@ internal sealed record CibWord(string Text, int Line, int Column, int UnquotedLe
         }
     }
 
-    /// <summary>Returns the word from which an element, or else its nearest ancestor, was created.</summary>
+    /// <summary>
+    /// Returns the word from which an element, or else its nearest ancestor, was created. If there is none, returns an
+    /// empty word at the start of the text.
+    /// </summary>
     public static CibWord SourceOf(XElement element) =>
         element.AncestorsAndSelf().Select(each => each.Annotation<CibWord>()).FirstOrDefault(word => word is not null)
         ?? new CibWord(Text: "", Line: 1, Column: 1, UnquotedLength: 0);
@@ -66,6 +81,7 @@ internal sealed record CibWord(string Text, int Line, int Column, int UnquotedLe
     /// <summary>Sets this pair as an XML attribute. Throws if the name is invalid or has a different value.</summary>
     public void SetOn(XElement element)
     {
+        // crmsh writes some attributes with a leading '$', as in $id=web.
         var name = Name.TrimStart('$');
         if (name is "" or "xmlns" || !XmlConvert.IsStartNCNameChar(name[0]) || !name.All(XmlConvert.IsNCNameChar))
             throw Fault($"{DisplayText} is not an option");
@@ -74,12 +90,14 @@ internal sealed record CibWord(string Text, int Line, int Column, int UnquotedLe
         element.SetAttributeValue(name, Value);
     }
 
+    /// <summary>Creates the exception for a mistake at the position of this word.</summary>
     public CibFault Fault(string message) => new(Line, Column, message);
 }
 
 /// <summary>A mistake in a text of crmsh or pcs.</summary>
 internal sealed class CibFault(int line, int column, string message) : Exception($"{line}:{column}: {message}")
 {
+    /// <summary>The message without the line and column.</summary>
     public string Problem { get; } = message;
 
     /// <summary>

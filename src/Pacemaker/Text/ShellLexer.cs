@@ -5,6 +5,9 @@ namespace Ocf.Pacemaker;
 /// <summary>Splits a shell script into commands. Their words keep their quotes, and redirections are dropped.</summary>
 internal static partial class ShellLexer
 {
+    /// <summary>Stands for the depth of the current arithmetic command while there is none.</summary>
+    private const int NotInArithmetic = int.MaxValue;
+
     /// <summary>The pattern of a command substitution, with one level of parentheses inside.</summary>
     public const string Substitution = @"\$\((?>[^()]+|\([^()]*\))*\)|`[^`]*`";
 
@@ -15,11 +18,12 @@ internal static partial class ShellLexer
     public const string Placeholder = @"<\w[\w\x20.-]*(?<!\x20\d?)>";
 
     /// <summary>
-    /// Whether the word is a here-document, which the lexer appends as the last word of its command. It counts as
-    /// quoted if its delimiter is quoted.
+    /// Whether the word is a here-document, which the lexer appends as the last word of its command. Its text starts
+    /// with the line break before the document, as no other word does. It counts as quoted if its delimiter is quoted.
     /// </summary>
     public static bool IsHereDocument(CibWord word) => word.Text is ['\n', ..];
 
+    /// <summary>Splits the script into its simple commands, in the order of the text.</summary>
     /// <exception cref="CibFault">A quote is not closed.</exception>
     public static List<ShellCommand> Read(string text)
     {
@@ -28,11 +32,9 @@ internal static partial class ShellLexer
         var line = 1;
         var lineStart = 0;
         var redirection = ""; // The operator whose target is the next word, if any.
-        var documentEnd = default(Regex); // Finds the end of the here-document that starts on the next line, if any.
-        var depth = 0;
-        var arithmeticDepth = int.MaxValue; // The depth at which the current arithmetic command opened, if any.
-        var isDocumentQuoted = false;
-        var documentCommand = current;
+        var pendingDocument = default(PendingDocument); // The here-document that starts on the next line, if any.
+        var depth = 0; // The number of open parentheses.
+        var arithmeticDepth = NotInArithmetic; // The depth at which the current (( )) command opened.
         for (var offset = 0; offset < text.Length;)
         {
             var match = TokenPattern().Match(text, offset);
@@ -45,9 +47,8 @@ internal static partial class ShellLexer
                 if (redirection == "") current.Words.Add(word);
                 else if (redirection is "<<" or "<<-")
                 {
-                    documentEnd = CreateDocumentEndPattern(word);
-                    isDocumentQuoted = word.Text[0] is '"' or '\'' or '\\';
-                    documentCommand = current;
+                    var isDocumentQuoted = word.Text[0] is '"' or '\'' or '\\';
+                    pendingDocument = new PendingDocument(CreateDocumentEndPattern(word), isDocumentQuoted, current);
                 }
 
                 redirection = "";
@@ -56,16 +57,20 @@ internal static partial class ShellLexer
             {
                 if (current.Words.Count > 0) commands.Add(current);
                 depth = GetDepthAfter(word.Text, depth);
-                if (depth < arithmeticDepth)
-                    arithmeticDepth = word.Text == "(" && text.AsSpan(offset) is ['(', '(', ..] ? depth : int.MaxValue;
+                var opensArithmetic = word.Text == "(" && text.AsSpan(offset) is ['(', '(', ..];
+                var isOutsideArithmetic = depth < arithmeticDepth;
+                if (isOutsideArithmetic) arithmeticDepth = opensArithmetic ? depth : NotInArithmetic;
+                // A line break right after an operator such as && must not replace it as the preceding operator.
                 if (current.Words.Count > 0 || word.Text != "\n")
-                    current = new ShellCommand(Words: [], word.Text, depth > 0, depth >= arithmeticDepth);
-                if (word.Text == "\n" && documentEnd?.Match(text, end) is { } terminator)
+                    current = new ShellCommand(
+                        Words: [], word.Text, IsInParentheses: depth > 0, IsArithmetic: depth >= arithmeticDepth);
+                if (word.Text == "\n" && pendingDocument is not null)
                 {
-                    var body = CreateDocumentWord(word, text[offset..terminator.Index], isDocumentQuoted);
-                    AttachDocument(body, documentCommand, commands);
+                    var terminator = pendingDocument.EndPattern.Match(text, end);
+                    var body = CreateDocumentWord(word, text[offset..terminator.Index], pendingDocument.IsQuoted);
+                    AttachDocument(body, pendingDocument.Command, commands);
                     end = terminator.Index + terminator.Length;
-                    documentEnd = null;
+                    pendingDocument = null;
                 }
 
                 redirection = "";
@@ -91,7 +96,10 @@ internal static partial class ShellLexer
     private static CibWord CreateDocumentWord(CibWord lineBreak, string body, bool isQuoted) =>
         lineBreak with { Text = body, UnquotedLength = isQuoted ? 0 : int.MaxValue };
 
-    /// <summary>Appends a here-document to its command as a word, so that pcs commands in it get reported.</summary>
+    /// <summary>
+    /// Appends a here-document to its command as a word, so that pcs commands in it get reported. If the command has no
+    /// words, as in <c>(...) &lt;&lt;EOF</c>, the document goes to the last command that has some.
+    /// </summary>
     private static void AttachDocument(CibWord body, ShellCommand command, List<ShellCommand> commands)
     {
         var owner = command.Words.Count > 0 ? command : commands.LastOrDefault();
@@ -99,8 +107,9 @@ internal static partial class ShellLexer
     }
 
     /// <summary>
-    /// Returns the index of the line that ends the here-document which a command opens, or that of the command if it
-    /// opens none. In the copy of a terminal the lines of the document begin with '&gt;'.
+    /// Returns the index of the line that ends the here-document which the line at index <paramref name="command"/>
+    /// opens. Returns that index itself if the line opens none. In text that was copied from a terminal, the lines of
+    /// the document begin with the prompt '&gt;'.
     /// </summary>
     public static int LastLineOfDocument(string[] lines, int command)
     {
@@ -123,6 +132,7 @@ internal static partial class ShellLexer
     private static Regex CreateDocumentEndPattern(CibWord delimiter) =>
         new($@"(?m)^[ \t]*{Regex.Escape(delimiter.Text.Trim('"', '\'', '\\'))}[ \t]*$|\z");
 
+    /// <summary>Matches the redirection that opens a here-document, such as <c>&lt;&lt;'EOF'</c>.</summary>
     [GeneratedRegex("""(?<!<)<<-?\s*['"\\]?(?<delimiter>[A-Za-z_]\w*)['"]?\s*($|[|>;&])""")]
     private static partial Regex DocumentStartPattern();
 
@@ -140,10 +150,18 @@ internal static partial class ShellLexer
         """,
         RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex TokenPattern();
+
+    /// <summary>A here-document whose delimiter has been read, and whose text starts on the next line.</summary>
+    /// <param name="EndPattern">Finds the line that ends the document.</param>
+    /// <param name="IsQuoted">Whether the delimiter is quoted, so that the shell expands nothing in the text.</param>
+    /// <param name="Command">The command that reads the document.</param>
+    private sealed record PendingDocument(Regex EndPattern, bool IsQuoted, ShellCommand Command);
 }
 
 /// <summary>One simple command of a shell script.</summary>
-/// <param name="PrecedingOperator">The operator that precedes the command.</param>
+/// <param name="PrecedingOperator">
+/// The operator or line break that precedes the command, such as <c>|</c>. Empty at the start of the script.
+/// </param>
 /// <param name="IsArithmetic">Whether the command is between <c>((</c> and <c>))</c>.</param>
 internal sealed record ShellCommand(
     List<CibWord> Words, string PrecedingOperator, bool IsInParentheses = false, bool IsArithmetic = false);

@@ -8,6 +8,12 @@ namespace Ocf.Pacemaker;
 /// loops over words. It never runs a program or reads another file or the environment, and it reports anything that
 /// would need that. A variable that may have changed in a way that it cannot track is unknown from then on.
 /// </summary>
+/// <remarks>
+/// A "tool" is a program whose commands are imported, such as pcs. A command is "certain" if the script is sure to run
+/// it, unlike one inside an <c>if</c>. Whatever is skipped or guessed is reported to the user as a remark, whose
+/// <see cref="ImportImpact"/> is <c>Placement</c> if the imported cluster may behave differently, <c>Setup</c> if the
+/// user must fill in a value, and <c>Cosmetic</c> if it does not matter.
+/// </remarks>
 /// <param name="tools">The names of the programs whose commands are read.</param>
 /// <param name="mayConfigure">Whether another program's command line contains a command of those tools.</param>
 /// <param name="apply">Receives each command with its here-document, and returns whether it changed anything.</param>
@@ -29,28 +35,40 @@ internal sealed partial class ShellScript(
         ["read", "unset", "let", "getopts", "mapfile", "readarray", "select", "typeset"];
 
     private readonly ShellVariables _variables = new();
+
+    // The expansions with unknown values that already have a remark, so that each is reported once.
     private readonly HashSet<string> _reportedUnknowns = new(StringComparer.Ordinal);
 
-    // Variables whose assignment may or may not have run. A call of one of the script's functions makes them unknown.
+    // Variables whose assignment may or may not have run. That includes the assignments in the body of a function, so
+    // a call of any of the script's functions makes all of these variables unknown.
     private readonly HashSet<string> _conditionallyAssigned = new(StringComparer.Ordinal);
+
+    // The names of the functions that the script defines.
     private readonly HashSet<string> _functions = new(StringComparer.Ordinal);
 
-    // Assignments directly after a tool's command. If never used, they were probably meant as its arguments.
+    // Assignments directly after a tool's command. If such a variable is never used, NAME=VALUE was probably meant as
+    // an argument of that command, whose line lacks the final backslash.
     private readonly List<CibWord> _assignedAfterTool = [];
     private int _commandCount;
+
+    // The number of blocks (if, case, loops and braces) around the current command.
     private int _openBlocks;
+
+    // Whether the previous command called a tool.
     private bool _followsTool;
 
     // The here-document that the previous command, a plain 'cat', pipes into the next one.
     private CibWord? _pipedDocument;
 
-    // Whether the previous command changed the configuration. After a query, which may fail, && may skip a command.
+    // Whether the previous command changed the configuration. A change is assumed to succeed, so a command after && is
+    // then certain. Any other command, such as a query, may fail.
     private bool _followsChange;
 
     /// <summary>Whether it has skipped a program that may change the CIB.</summary>
     public bool HasSkippedCommands { get; private set; }
 
-    /// <param name="isGuide">Whether the commands have '#' as their prompt.</param>
+    /// <summary>Reads the text, and passes each command of a tool to the <c>apply</c> callback.</summary>
+    /// <param name="isGuide">Whether '#' is the prompt before a command, and not the start of a comment.</param>
     /// <exception cref="CibFault">A shell could not split the text, or it exceeds a limit.</exception>
     public void Read(string text, bool isGuide)
     {
@@ -62,27 +80,35 @@ internal sealed partial class ShellScript(
     }
 
     /// <summary>
-    /// Blanks the output and prose in a text whose commands have prompts, because the quotes in such lines need not be
-    /// balanced.
+    /// Turns a transcript into a script. A transcript is a text with prompts or Markdown code fences. Its prompts are
+    /// replaced by spaces, so that columns stay the same. Its output and prose are blanked, because the quotes in such
+    /// lines need not be balanced.
     /// </summary>
     private string WithoutOutput(string text, bool isGuide)
     {
         var lines = Array.ConvertAll(PastedText.Lines(text), line => line.TrimEnd());
-        var isTranscript = isGuide || lines.Any(line => PromptLength(line) > 0 || line is ['`', '`', '`', ..]);
+        var isTranscript = isGuide || lines.Any(line => PromptLength(line) > 0 || IsCodeFence(line));
+        if (!isTranscript) return string.Join('\n', lines);
+
+        // Whether the previous line was a command that ended with a backslash.
         var isContinued = false;
         // One remark covers a whole run of skipped lines, unless a later line looks like a tool's command.
         var isReported = false;
-        for (var i = 0; isTranscript && i < lines.Length; i++)
+        for (var i = 0; i < lines.Length; i++)
         {
             var line = lines[i];
-            var promptLength =
-                isContinued ? ContinuationPromptPattern().Match(lines[i]).Length : PromptLength(lines[i]);
+            var promptLength = isContinued ? ContinuationPromptPattern().Match(line).Length : PromptLength(line);
             var isCommand = isContinued || promptLength > 0 || CommandPattern().IsMatch(line);
             lines[i] = isCommand ? line[promptLength..].PadLeft(line.Length) : "";
             isContinued = lines[i] is [.., '\\'];
-            isReported = isReported && !isCommand;
-            if (isCommand) i = StripDocumentPrompts(lines, i);
-            if (isCommand || line is "" or ['`', '`', '`', ..]) continue;
+            if (isCommand)
+            {
+                isReported = false;
+                i = StripDocumentPrompts(lines, i);
+                continue;
+            }
+
+            if (line == "" || IsCodeFence(line)) continue;
             var mayAffectCib = ToolCallPattern().IsMatch(line) || mayConfigure(line);
             if (isReported && !mayAffectCib) continue;
             addRemark(
@@ -100,7 +126,12 @@ internal sealed partial class ShellScript(
                 : PromptPattern().Match(line).Length;
     }
 
-    /// <summary>Removes the secondary prompts from a command's here-document, and returns its last line.</summary>
+    private static bool IsCodeFence(string line) => line is ['`', '`', '`', ..];
+
+    /// <summary>
+    /// Removes the '&gt;' prompts from a command's here-document. Returns the index of the document's last line, or
+    /// that of the command if it has no document.
+    /// </summary>
     private static int StripDocumentPrompts(string[] lines, int command)
     {
         var last = ShellLexer.LastLineOfDocument(lines, command);
@@ -110,23 +141,26 @@ internal sealed partial class ShellScript(
         return last;
     }
 
+    /// <summary>Reads the commands of the whole script, or of one iteration of a loop.</summary>
     private void Read(List<ShellCommand> commands, int loopDepth)
     {
         for (var i = 0; i < commands.Count; i++)
         {
-            var words = WithoutKeywords(commands[i], ref _openBlocks);
+            var command = commands[i];
+            var next = commands.ElementAtOrDefault(i + 1);
+            var words = WithoutKeywords(command, ref _openBlocks);
             _commandCount++;
             if (_commandCount > MaxCommands)
-                throw commands[i].Words[0].Fault($"a script may have {MaxCommands} commands, with its loops unrolled");
-            // A command is certain to run if it is outside all blocks, and the command before it cannot prevent it.
-            var isCertain = _openBlocks == 0 && commands[i].PrecedingOperator != "||"
-                && (commands[i].PrecedingOperator != "&&" || _followsChange);
-            // A subshell's assignments do not outlive it, and (( )) assigns by arithmetic, so neither gives a known
-            // value.
-            var isInSubshell = commands[i].IsInParentheses || commands[i].PrecedingOperator == "|"
-                || commands.ElementAtOrDefault(i + 1)?.PrecedingOperator is "|" or "&";
-            if (commands[i].IsArithmetic) words.ForEach(_variables.ForgetNamesIn);
-            else if (IsPipedIntoTool(words, commands.ElementAtOrDefault(i + 1))) _pipedDocument = words[^1];
+                throw command.Words[0].Fault($"a script may have {MaxCommands} commands, with its loops unrolled");
+            var dependsOnPrevious =
+                command.PrecedingOperator == "||" || (command.PrecedingOperator == "&&" && !_followsChange);
+            var isCertain = _openBlocks == 0 && !dependsOnPrevious;
+            // Parentheses, a pipeline and a background job all run in a subshell, whose assignments do not outlive it.
+            var isInSubshell = command.IsInParentheses || command.PrecedingOperator == "|"
+                || next?.PrecedingOperator is "|" or "&";
+            // Arithmetic in (( )) is not evaluated, so the variables that it may assign become unknown.
+            if (command.IsArithmetic) words.ForEach(_variables.ForgetNamesIn);
+            else if (IsPipedIntoTool(words, next)) _pipedDocument = words[^1];
             else if (words is [{ Text: "for" }, ..]) i = UnrollLoop(words, commands, i, loopDepth);
             else if (words is [{ Text: "exit" } exit, ..] && isCertain && i + 1 < commands.Count)
                 addRemark(exit, Placement, "the commands behind this 'exit' are read too; remove those not wanted");
@@ -145,8 +179,8 @@ internal sealed partial class ShellScript(
     private bool IsTool(CibWord program) => tools.Contains(program.Text.Split('/')[^1]);
 
     /// <summary>
-    /// Strips a command's leading shell keywords, and updates the count of open blocks. A loop's block opens at its
-    /// 'for'.
+    /// Strips a command's leading shell keywords, and updates the count of open blocks. 'for' and 'case' open a block
+    /// but are not stripped, because the words after them are not a command, and the caller must recognise that.
     /// </summary>
     private static List<CibWord> WithoutKeywords(ShellCommand command, ref int openBlocks)
     {
@@ -172,8 +206,10 @@ internal sealed partial class ShellScript(
         var unknown = new List<CibWord>();
         if (head is not [_, var name, { Text: "in" }, .. var list]) return index;
         var values = list.SelectMany(word => _variables.Expand(word, unknown)).SelectMany(ExpandRange).ToList();
+        // The loop variable stays unknown unless the loop is unrolled below.
         _variables.Set(name.Text, null);
-        // Ranges in braces have just been expanded. Any other braces are still in the values, like file name patterns.
+        // Expand lists every word in braces as unknown, but ExpandRange has just resolved the ranges among them. Any
+        // other braces are still in the values, where the next check finds them along with file name wildcards.
         unknown.RemoveAll(each => each.Text[0] == '{');
         var hasPattern = values.Exists(each => each.AsSpan().ContainsAny("*?{"));
         if (unknown.Count > 0 || loopDepth == MaxLoopDepth || hasPattern) return index;
@@ -188,6 +224,7 @@ internal sealed partial class ShellScript(
             WithoutKeywords(commands[end], ref openBlocks);
         }
 
+        // The caller skips the 'done', so close the loop's block here. The unrolled commands are then certain.
         _openBlocks--;
         foreach (var value in values)
         {
@@ -203,11 +240,10 @@ internal sealed partial class ShellScript(
     {
         var match = RangePattern().Match(word.Text);
         if (!match.Success) return [word.Text];
-        var parts = match.Groups;
-        if (CibValue.ParseCount(parts[2].Value) is { } first && CibValue.ParseCount(parts[3].Value) is { } last
-            && first <= last)
-            return Enumerable.Range(first, last - first + 1).Select(number => $"{parts[1]}{number}");
-        return [word.Text];
+        var prefix = match.Groups[1].Value;
+        if (CibValue.ParseCount(match.Groups[2].Value) is not { } first) return [word.Text];
+        if (CibValue.ParseCount(match.Groups[3].Value) is not { } last || first > last) return [word.Text];
+        return Enumerable.Range(first, last - first + 1).Select(number => $"{prefix}{number}");
     }
 
     /// <summary>Reads one simple command, which either assigns variables or calls a program.</summary>
@@ -232,11 +268,13 @@ internal sealed partial class ShellScript(
 
         assigned.ForEach(word => _variables.Assign(word, isCertain && !isInSubshell));
         if (!isCertain) _conditionallyAssigned.UnionWith(assigned.Select(word => word.Name.TrimEnd('+')));
-        // The flags of 'declare' make an assignment compute, change case or refer to another variable.
+        // With the flags -i, -l, -u and -n of 'declare', later assignments compute a number, change the case, or go to
+        // another variable. None of that is tracked.
         if (rawWords.Exists(word => word.Text is ['-', ..] && word.Text.Any("ilun".Contains)))
             assigned.ForEach(word => _variables.MarkAlwaysUnknown(word.Name));
     }
 
+    /// <summary>Expands a program's command line, and applies it if the program is a tool.</summary>
     private void ReadProgramCall(List<CibWord> rawWords, bool isCertain)
     {
         var unknown = new List<CibWord>();
@@ -263,11 +301,13 @@ internal sealed partial class ShellScript(
         foreach (var each in unknown)
         {
             if (!_reportedUnknowns.Add(each.Text)) continue;
-            var subject = each.Text is ['`', ..] or [_, '(', ..] ? "the output of a command" : each.DisplayText;
+            var isSubstitution = each.Text is ['`', ..] or [_, '(', ..]; // `command` or $(command)
+            var subject = isSubstitution ? "the output of a command" : each.DisplayText;
             addRemark(each, Setup, subject + " is not known, so it stays as it is written; replace it");
         }
     }
 
+    /// <summary>Strips a leading <c>sudo</c> with its options and variable assignments.</summary>
     private static List<CibWord> WithoutSudo(List<CibWord> words)
     {
         if (words is not [{ Text: "sudo" }, ..]) return words;
@@ -287,18 +327,21 @@ internal sealed partial class ShellScript(
         if (_functions.Contains(program.Text))
             foreach (var name in _conditionallyAssigned)
                 _variables.Set(name, null);
-        // The part of a [[ ]] test after || or && is not a program.
+        // The lexer splits [[ a || b ]] into two commands, of which the second is not a program.
         var isSilent = SilentCommands.Contains(program.Text) || rawWords[^1].Is("]]");
         if (isSilent && !mayConfigure(text)) return;
+        // These run commands that are not visible here, or change which commands of a loop run.
+        var hasUnknownEffect =
+            program.Text is ['$', ..] || program.Is("source", ".", "eval", "sh", "bash", "break", "continue");
         var mayAffectCib =
-            ToolCallPattern().IsMatch(text) || CommandPattern().IsMatch(text) || program.Text is ['$', ..]
-            || program.Is("source", ".", "eval", "sh", "bash", "break", "continue") || mayConfigure(text);
+            ToolCallPattern().IsMatch(text) || CommandPattern().IsMatch(text) || hasUnknownEffect || mayConfigure(text);
         HasSkippedCommands |= mayAffectCib;
         addRemark(
             program, mayAffectCib ? Placement : Cosmetic,
             $"{program.DisplayText} is left out: only commands of {tools[0]} are read, and nothing is run");
     }
 
+    /// <summary>Matches the start of a function definition: <c>function NAME</c> or <c>NAME()</c>.</summary>
     [GeneratedRegex(@"^[ \t]*(function[ \t]+(?<name>[\w-]+)|(?<name>[\w-]+)[ \t]*\(\))", RegexOptions.Multiline)]
     private static partial Regex FunctionPattern();
 
@@ -324,6 +367,7 @@ internal sealed partial class ShellScript(
         @"\b((pcs|crm)[ \uFFFD]+(-|conf|cons|res|ston|prop|node|clus|quo)|cibadmin\b|crm_(attribute|resource)\b)")]
     private static partial Regex ToolCallPattern();
 
+    /// <summary>Matches <c>PREFIX{FIRST..LAST}</c>, with those three parts as its groups.</summary>
     [GeneratedRegex(@"^([\w.-]*)\{(0|[1-9]\d{0,3})\.\.(\d{1,4})\}$")]
     private static partial Regex RangePattern();
 }

@@ -22,6 +22,8 @@ internal sealed partial class ShellVariables
     // A null value means that the variable is unknown.
     private readonly Dictionary<string, string?> _values = new(StringComparer.Ordinal);
     private readonly HashSet<string> _alwaysUnknown = new(StringComparer.Ordinal);
+
+    // The total length of all text that has been expanded. It is limited, because loops can make it grow exponentially.
     private long _expandedLength;
 
     /// <summary>The names that were expanded.</summary>
@@ -52,6 +54,7 @@ internal sealed partial class ShellVariables
         foreach (var name in _values.Keys.ToList()) Set(name, null);
     }
 
+    /// <summary>Applies <c>NAME=VALUE</c>. Appending with <c>+=</c>, or an array, makes the variable unknown.</summary>
     /// <param name="isCertain">
     /// False if the assignment may not take effect, so that the variable may keep an earlier value.
     /// </param>
@@ -62,6 +65,7 @@ internal sealed partial class ShellVariables
         var value = Expand(word, unknown, splitsWords: false)[0].Value;
         var isAppend = name != word.Name;
         var isArray = word.Value is ['(', ..];
+        // An assignment that may not run still gives a known value if the variable had no value before, or the same.
         var isUnambiguous = isCertain || _values.GetValueOrDefault(name, value) == value;
         var isKnown = unknown is [] && !isAppend && !isArray && isUnambiguous;
         Set(name, isKnown ? value : null);
@@ -78,33 +82,40 @@ internal sealed partial class ShellVariables
         for (var offset = 0; offset < word.Text.Length;)
         {
             var match = WordPartPattern().Match(word.Text, offset);
-            // Inside double quotes, a single quote is an ordinary character.
-            var part =
-                isInDoubleQuotes && match.Value is (['\'', ..] or ['$', '\'', ..]) ? match.Value[..1] : match.Value;
+            // Inside double quotes, a single quote is an ordinary character, so only one character is consumed.
+            var startsSingleQuotes = match.Value is ['\'', ..] or ['$', '\'', ..];
+            var part = isInDoubleQuotes && startsSingleQuotes ? match.Value[..1] : match.Value;
             offset += part.Length;
             hasQuotes |= part[0] is '"' or '\'';
             if (part == "\"") isInDoubleQuotes = !isInDoubleQuotes;
             // Null means that the value of this part is unknown.
             var value = part switch
             {
+                // A double quote, or a line continuation.
                 "\"" or "\\\n" => "",
+                // 'text'
                 ['\'', .. var inner, '\''] => inner,
+                // $'text', whose escape sequences are not interpreted here.
                 ['$', '\'', .. var inner, '\''] => inner.Contains('\\') ? null : inner,
+                // The '$' of $"text", which only marks the text for translation.
                 "$" when !isInDoubleQuotes && word.Text.AsSpan(offset) is ['"', ..] => "",
+                // An escaped character. Inside double quotes, a backslash escapes only these four.
                 ['\\', var escaped] when !isInDoubleQuotes || "$`\"\\".Contains(escaped) => $"{escaped}",
                 // A variable, a command substitution, or a placeholder in angle brackets.
                 ['$' or '`' or '<', _, ..] => ValueOf(match),
+                // A list or range in braces, such as {a,b} or {1..3}.
                 ['{', _, ..] when !isInDoubleQuotes => null,
                 _ => part,
             };
+            var isUnquotedExpansion = !isInDoubleQuotes && part is ['$', not '\'', ..];
             if (value is null) unknown.Add(word.WithText(part));
-            // No text has a null character, so it can mark where a word is split.
-            else if (part is ['$', not '\'', ..] && splitsWords && !isInDoubleQuotes)
-                value = string.Join('\0', value.Split());
+            // Mark the blanks in the value with null characters, which no script contains, and split there below.
+            else if (splitsWords && isUnquotedExpansion) value = string.Join('\0', value.Split());
             text.Append(CountAgainstLimit(value ?? part, word));
         }
 
         var words = text.ToString().Split('\0', StringSplitOptions.RemoveEmptyEntries);
+        // As in a shell, "" is one empty word, whereas an empty variable without quotes is no word at all.
         return words is [] && hasQuotes ? [word.WithText("")] : [.. words.Select(word.WithText)];
     }
 
@@ -144,9 +155,9 @@ internal sealed partial class ShellVariables
         var name = match.Groups["name"].Value;
         var defaultValue = match.Groups["default"];
         UsedNames.Add(name);
-        return defaultValue.Success && _values.GetValueOrDefault(name, "") == ""
-            ? defaultValue.Value
-            : _values.GetValueOrDefault(name);
+        // ${NAME:-DEFAULT} uses the default if the variable is empty or was never assigned, but not if it is unknown.
+        var isUnsetOrEmpty = _values.GetValueOrDefault(name, "") == "";
+        return defaultValue.Success && isUnsetOrEmpty ? defaultValue.Value : _values.GetValueOrDefault(name);
     }
 
     [GeneratedRegex(@"^[A-Za-z_]\w*\+?=")]
@@ -159,6 +170,7 @@ internal sealed partial class ShellVariables
     [GeneratedRegex(@"^\$(\(\(.*(\+\+|--|=)|\{\w+:?=)")]
     private static partial Regex SideEffectPattern();
 
+    /// <summary>Matches what a shell replaces in a here-document: an escaped character, or an expansion.</summary>
     [GeneratedRegex($$"""\\[$`\\] | {{ExpansionSyntax}}""", RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex ExpansionPattern();
 

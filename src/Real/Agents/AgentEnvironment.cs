@@ -39,7 +39,7 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         ];
         if (call.Token > 0) environment.Add(string.Create(CultureInfo.InvariantCulture, $"OCF_TOKEN={call.Token}"));
         if (call.Action == "monitor") environment.Add($"OCF_CHECK_LEVEL={FormatNumber(call.Depth)}");
-        // A managed agent finds the runtime where the node has found it.
+        // An agent that is written in .NET must find the same runtime as the node.
         if (Environment.GetEnvironmentVariable("DOTNET_ROOT") is { } runtime) environment.Add($"DOTNET_ROOT={runtime}");
         // Nodes that share a machine need separate folders for the state files of agents.
         if (Environment.GetEnvironmentVariable("HA_VARRUN") is { } runFolder) environment.Add($"HA_VARRUN={runFolder}");
@@ -75,27 +75,29 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
                 MonitorRole.Unpromoted => "Slave",
                 _ => "Stopped",
             });
-        // Bundle replicas are not announced as unique instances, because IPaddr2 would then share one address among
-        // them.
+        // The instances of a globally unique clone are numbered and differ from each other. The replicas of a bundle
+        // are numbered too, but are not announced as unique, because IPaddr2 would then share one address among them.
         var unique = call.UniqueInstance is { Owner.IsBundle: false } instance ? instance : null;
         yield return ("globally_unique", unique is null ? "false" : "true");
         if (unique is not null)
         {
+            var cloneOptions = unique.Owner;
             yield return ("clone", FormatNumber(unique.Number));
-            yield return ("clone_max", FormatNumber(unique.Owner.Max));
-            yield return ("clone_node_max", FormatNumber(unique.Owner.NodeMax));
-            foreach (var role in GetPromotionAttributes(unique.Owner.PromotedMax, unique.Owner.PromotedNodeMax))
-                yield return role;
+            yield return ("clone_max", FormatNumber(cloneOptions.Max));
+            yield return ("clone_node_max", FormatNumber(cloneOptions.NodeMax));
+            foreach (var attribute in GetPromotionAttributes(cloneOptions.PromotedMax, cloneOptions.PromotedNodeMax))
+                yield return attribute;
         }
 
         if (call.InClone is { } clone)
         {
-            // Each node runs one instance, so the instance number means nothing to an agent.
+            // In an ordinary clone each node runs at most one instance, so its number means nothing to an agent.
             yield return ("clone", "0");
             yield return ("clone_max", FormatNumber(clone.Max));
             yield return ("clone_node_max", "1");
             yield return ("notify", clone.Notifies ? "true" : "false");
-            foreach (var role in GetPromotionAttributes(clone.PromotedMax, promotedNodeMax: 1)) yield return role;
+            foreach (var attribute in GetPromotionAttributes(clone.PromotedMax, promotedNodeMax: 1))
+                yield return attribute;
         }
 
         if (call.OtherNode is { } other)
@@ -148,6 +150,8 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
     {
         foreach (var operation in (string[])["start", "stop", "promote", "demote"])
         {
+            // An operation's list has the instances for which it is planned anywhere in the whole transition, and the
+            // instances on which the announced operation itself is performed (its subjects).
             var affected = notification.Instances.Where(
                 each => each.Planned.Contains(operation) || (each.IsSubject && operation == notification.Operation));
             yield return (operation, [.. affected]);

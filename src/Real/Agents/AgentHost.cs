@@ -68,12 +68,21 @@ internal sealed class AgentHost(
     }
 
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>
-    public string? WhyNotRunnable(AgentName agent) =>
-        agent.IsService && File.Exists(GetAgentPath(agent)) ? null : ProgramFile.WhyNotRunnable(GetAgentPath(agent));
+    public string? WhyNotRunnable(AgentName agent)
+    {
+        // The service agent only has to exist. It need not be executable, because a shell reads it.
+        if (agent.IsService && File.Exists(GetAgentPath(agent))) return null;
+        return ProgramFile.WhyNotRunnable(GetAgentPath(agent));
+    }
 
+    /// <summary>Tests whether this process may create control groups, by creating one and removing it again.</summary>
     public bool CanMakeCgroups() =>
         ActionCgroup.TryCreate(commands.Home, instance: "")?.ResourceGroup.TryRemove() == true;
 
+    /// <summary>
+    /// Returns the program that implements an agent. The built-in agent is Ocf's own program. All system services
+    /// (<c>systemd:</c>, <c>lsb:</c> and <c>service:</c>) share one script, the service agent.
+    /// </summary>
     private string GetAgentPath(AgentName agent)
     {
         if (agent.IsBuiltIn) return AgentCommands.Program;
@@ -92,8 +101,8 @@ internal sealed class AgentHost(
                 return;
             }
 
-            // A parameter could not be resolved. "Not installed" makes a probe report that nothing runs, so it is
-            // returned only if the agent is really missing.
+            // A parameter could not be resolved, so the agent cannot run. Answer "not installed" only if the agent is
+            // really missing, because a probe concludes from that answer that the resource does not run here.
             if (File.Exists(GetAgentPath(call.Agent)))
                 onCompleted(new(AgentOutcome.CouldNotRun, ExitCode: 0, fault, Output: "", TimeSpan.Zero));
             else onCompleted(CreateNotInstalledResult(GetAgentPath(call.Agent)));
@@ -116,7 +125,7 @@ internal sealed class AgentHost(
         var environment = AgentEnvironment.Override(_environment.Build(call), Variables);
         if (call.Agent.IsService) environment.Add($"OCF_SERVICE_RESOURCES={_serviceResources}");
         var spec = new ChildSpec(path, [call.Action], environment, Input: "", call.EndAfter ?? call.Timeout, isUrgent);
-        // The data directory may be mounted noexec, so a shell reads the script.
+        // The service agent lies in the data directory, which may be mounted noexec, so a shell reads the script.
         if (call.Agent.IsService) spec = spec with { Path = "/bin/sh", Arguments = [path, call.Action] };
         if (call.Agent.IsBuiltIn) spec = spec with { Arguments = [AgentName.BuiltInArgument, call.Action] };
         if (call.Agent.ToString() == KernelDlm.Agent) spec = DlmLaunch.AddPrologue(spec, call.Action);
@@ -126,11 +135,13 @@ internal sealed class AgentHost(
         var confined = Confinement.Apply(spec, call.Process, group?.ActionGroup);
         children.Run(Prologue.Prepend(confined, CheckFileScript, path), result =>
         {
+            // CheckFileScript reports a missing agent by the text that it writes to standard error.
             var isMissing =
                 result.End == ChildEnd.NotStarted && result.Error.EndsWith(NotInstalledText, StringComparison.Ordinal);
             var run = isMissing
                 ? CreateNotInstalledResult(path)
                 : AgentRun.FromChildResult(call, parameters.Redact(result), Stopwatch.GetElapsedTime(startedAt));
+            // The control group first kills the processes that the action must not leave behind, and then reports.
             if (group is null) onCompleted(run);
             else _ = group.EndAsync(call.Action, run, onCompleted);
         });

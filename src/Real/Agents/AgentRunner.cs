@@ -24,6 +24,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// <summary>Called when an agent's result shows whether its instance is promoted.</summary>
     public Action<Resource, bool>? OnRoleObserved { get; init; }
 
+    /// <summary>Watches running resources for failures between two monitors; null if nothing watches them.</summary>
     public ResourceProcesses? Processes { get; init; }
 
     /// <summary>Called when an agent has ended, with the resource, the action, the reply and the duration.</summary>
@@ -68,6 +69,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             if (AgentName.TryParse(resources.Key) is not { } name || host.WhyNotRunnable(name) is not null) continue;
             var agent = await host.DescribeAsync(name, AgentHost.DefaultTimeout);
             if (agent.Description is not { } description) continue;
+            // For each combination of values that the agent wants unique, the id of the first resource that uses it.
             var firstResourceByValue = new Dictionary<(string Names, string Values), string>();
             foreach (var resource in resources)
             {
@@ -86,11 +88,13 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
         return faults;
 
-        // Returns the names and values of each group of unique parameters, if the resource sets any of them.
+        // An agent may declare groups of parameters whose values no two resources may share, such as address and port.
+        // Returns the names and values of each such group of which the resource sets at least one parameter.
         static IEnumerable<(string Names, string Values)> GetUniqueValues(AgentDescription agent, Resource resource) =>
             from names in ParameterCheck.GetUniqueGroups(agent)
-            let values = names.Select(name => resource.Parameters.FirstOrDefault(one => one.Key == name))
-            where values.Any(each => each.Key is not null)
+            let values = names.Select(name => resource.Parameters.FirstOrDefault(parameter => parameter.Key == name))
+            let isAnySet = values.Any(each => each.Key is not null)
+            where isAnySet
             select (string.Join(" and ", names), string.Join('\0', values));
     }
 
@@ -110,8 +114,10 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         return reloadable;
     }
 
+    /// <summary>Starts the agent action that a component requests. The reply goes to <c>onReply</c> later.</summary>
     public void Ask(int component, AgentCall call)
     {
+        // Only a reload carries a former definition: the one with which the resource is still running.
         if (call.Former is { } previous) _ = ReloadAsync(component, call, previous);
         else Run(component, call);
     }
@@ -139,6 +145,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         return offersReload
             && changed.All(each => agent.Parameters.Any(known => known.Name == each && known.IsReloadable));
 
+        // Returns the parameters that the first resource has, and that the second lacks or sets to another value.
         static IEnumerable<string> GetNamesOnlyInFirst(Resource first, Resource second) =>
             first.Parameters.Except(second.Parameters).Select(each => ParameterName.ForAgent(each.Key));
     }
@@ -184,25 +191,32 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             var revealsRole = reply.Outcome == AgentOutcome.Exited && call.Action != AgentAction.Notify;
             if (resource.IsPromotable && revealsRole)
                 OnRoleObserved?.Invoke(resource, AgentVerdict.LeavesPromoted(call.Action, reply));
+            // The reason appears in the status, whose readers may not be allowed to see the values of parameters.
             var reason = ParameterMask.Apply(run.Explanation, [.. resource.Parameters, .. host.Variables]);
             onReply(component, reply with { Reason = reason });
             Processes?.OnAgentEnded(call, reply);
         }
     }
 
+    /// <summary>Builds the data for an agent's <c>notify</c> variables, with one clone instance per node.</summary>
     private AgentNotification CreateNotification(PeerNews update, Resource resource)
     {
-        // Without a transition, nothing is planned beyond the announced action.
+        // A transition is the whole planned change of the clone. An unplanned change, such as the loss of a node, has
+        // none, so use one with the current state and no planned actions.
         var transition = update.Transition
             ?? new(update.Active, update.Promoted, Demote: default, Stop: default, Start: default, Promote: default);
         var instances = configuration.AllNodes.Select(node => new NotifiedInstance(
-            resource.Id, configuration.NameOf(node), transition.Active.Contains(node),
-            transition.Promoted.Contains(node),
-            update.Subjects.Contains(node))
+            resource.Id, configuration.NameOf(node),
+            IsActive: transition.Active.Contains(node),
+            IsPromoted: transition.Promoted.Contains(node),
+            IsSubject: update.Subjects.Contains(node))
         {
             Planned =
-                [.. from each in CloneTransition.Phases where transition.GetNodesFor(each).Contains(node)
-                    select each.Word()],
+            [
+                .. from action in CloneTransition.Phases
+                   where transition.GetNodesFor(action).Contains(node)
+                   select action.Word(),
+            ],
         });
         return new AgentNotification(update.IsBefore, update.Action.Word(), instances);
     }

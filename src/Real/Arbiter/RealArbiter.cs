@@ -20,15 +20,20 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
     public const int MaxConnectionsPerAddress = 2;
 
     /// <summary>
-    /// The limit for one node from all addresses. It is higher because cloned machines connect as the same node from
-    /// other addresses, and must not displace the original.
+    /// The limit for one node from all addresses. It is higher because clones of a machine, or of the whole cluster,
+    /// connect as the same node from other addresses, and must not displace the original. It leaves room for each of
+    /// the clusters (histories) that the arbiter tells apart under one name.
     /// </summary>
     public const int MaxConnectionsPerNode = MaxConnectionsPerAddress * VoteService.MaxHistories;
 
     private readonly Lock _lock = new();
+
+    /// <summary>The open connections, the oldest first.</summary>
     private readonly List<Peer> _peers = [];
     private readonly TaskCompletionSource _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly RealClock _clock;
+
+    /// <summary>The clusters that an operator has allowed to use this arbiter, with their keys' fingerprints.</summary>
     private readonly Admissions _admissions;
     private readonly FileDisk _disk;
     private readonly ArbiterHost _host;
@@ -52,6 +57,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
 
     ulong IArbiterPorts.NewIdentity() => (ulong)Random.Shared.NextInt64(1, long.MaxValue);
 
+    // The host treats a call as opaque. Here it is the completion source that AnswerAsync has passed in.
     void IArbiterPorts.Answer(object call, Message? answer, string error) =>
         ((TaskCompletionSource<byte[]>)call).SetResult(ArbiterFrames.Encode(answer, error));
 
@@ -143,6 +149,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
         return refusal;
     }
 
+    /// <summary>Returns the status of each admitted cluster: its keys, nodes, vote, tickets and warnings.</summary>
     public AdmittedCluster[] ListClusters()
     {
         lock (_lock)
@@ -170,14 +177,19 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
         _disk.Dispose();
     }
 
+    /// <summary>Logs the ticket reservation or the granted vote that a record of the host stores.</summary>
     private static void LogDecision(Record record, NodeLog log)
     {
         if (record is TicketRecord ticket) log.Notice("ticket", $"{ReservedTicket.FromRecord(ticket)}");
-        if (record is ArbiterVotesRecord { Ledger.Newest: var grant } votes
-            && GrantedVote.FromGrant(grant.View, grant.Members) is { } vote)
+        if (record is not ArbiterVotesRecord votes) return;
+        var grant = votes.Ledger.Newest;
+        if (GrantedVote.FromGrant(grant.View, grant.Members) is { } vote)
             log.Notice("quorum", $"{votes.Cluster}: the vote goes to {vote}");
     }
 
+    /// <summary>Returns the warnings about clones and restored backups that use a cluster's name.</summary>
+    /// <param name="name">The name of the cluster.</param>
+    /// <param name="served">The host's state for that name; null if it has none.</param>
     private IEnumerable<string> ListWarnings(string name, ServedCluster? served)
     {
         if (served is { Others: > 0 })
@@ -191,6 +203,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
 
     private void Fail(Exception fault) => _failed.TrySetException(fault);
 
+    /// <summary>Called by the disk when the writes up to this sequence number are durable.</summary>
     private void OnDurable(long sequence) => RunStep(() =>
     {
         _host.OnDurable(sequence);
@@ -227,6 +240,7 @@ internal sealed class RealArbiter : IArbiterPorts, IDisposable
             Close(peer, "its key is no longer admitted");
     }
 
+    /// <summary>Closes a connection, and notifies the host if it was the node's last one.</summary>
     private void Close(Peer peer, string reason)
     {
         peer.Connection.Close(reason);

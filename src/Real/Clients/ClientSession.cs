@@ -9,9 +9,19 @@ namespace Ocf.Real;
 
 /// <summary>
 /// Serves one client on the local socket: reads its requests, passes them through <see cref="ProgramCalls"/>, and
-/// writes the answers in batches. The node's thread reads and writes the socket. After any other wait the session
-/// continues on the thread pool, so access to the calls is locked.
+/// writes the answers in batches. A call is one request with all its answers.
 /// </summary>
+/// <remarks>
+/// <para>
+/// A wait for the socket continues on the node's thread. After any other wait the session continues on the thread pool,
+/// so <c>calls</c> also serves as the lock for the session's output.
+/// </para>
+/// <para>
+/// While the client keeps up, an answer is encoded straight into the batch. Once the socket's buffer is full, further
+/// answers wait in the bounded queue of <c>calls</c>. If that overflows, the call is "lost": it ends without further
+/// answers, and the client and the components are notified.
+/// </para>
+/// </remarks>
 internal sealed class ClientSession(
     ClientPort port, Socket socket, WatchedSocket watched, ProgramCalls calls, Action<ProgramCalls> onRequest)
     : IClientSession
@@ -21,7 +31,8 @@ internal sealed class ClientSession(
 
     /// <summary>
     /// The most answers that are batched into one write. The kernel buffers about 280 small writes regardless of their
-    /// content, and for a client that never reads it must not hold more answers than <see cref="ProgramCalls"/> does.
+    /// size. With three answers in each, it holds fewer answers for a client that never reads than the queue of
+    /// <see cref="ProgramCalls"/> does (<see cref="ProgramCalls.MaxWaiting"/>).
     /// </summary>
     private const int MaxBatchAnswers = 3;
 
@@ -36,12 +47,14 @@ internal sealed class ClientSession(
     // Encoded answers, which precede those queued in the calls. The kernel may have accepted the start of the first.
     private readonly List<byte> _batch = [];
 
-    // Whether the kernel has accepted everything that was written.
+    // Whether no write is in progress, because the kernel has accepted everything that was written.
     private bool _isIdle = true;
     private Task _writeTask = Task.CompletedTask;
     private int _answersInBatch;
     private bool _hasLongAnswers;
     private bool _isSocketBufferEnlarged;
+
+    // The client's process, and the person behind it. Each is null until a request needs it.
     private ProgramProcess? _process;
     private LoginUser? _user;
 
@@ -57,6 +70,7 @@ internal sealed class ClientSession(
 
     private int MaxFrameBytes => ClientFrames.MaxAsk + (MayAdminister ? ChangeConfiguration.MaxFile : 0);
 
+    /// <summary>Reads and handles requests until the client disconnects, or must be disconnected.</summary>
     public async Task ServeAsync(CancellationToken stopping)
     {
         // A socket that blocked would stop the node's thread, which reads and writes it.
@@ -70,10 +84,12 @@ internal sealed class ClientSession(
                 onRequest(calls);
                 // Move to the thread pool, so that a read-only client uses little of the node's thread.
                 if (!MayUse) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+                // The request is null if it cannot be decoded. ProgramCalls handles that case too.
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var decoded) ? decoded : null;
                 var mayCarryClusterFile = ask?.Request is ChangeConfiguration or PreviewChange or RecoverCluster;
                 isTooLong = frame.Length > ClientFrames.MaxAsk && !mayCarryClusterFile;
                 if (isTooLong) break;
+                // A join, or a message from a client that has not joined the group, must name the client's process.
                 if (MayUse && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
                 {
                     // Reading /proc needs locks that the node's thread must not wait for.
@@ -83,12 +99,15 @@ internal sealed class ClientSession(
                 }
 
                 await IdentifyUserAsync(ask, stopping).ConfigureAwait(false);
+                // Back pressure: a request that stores something in the cluster waits while a component is congested.
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.WaitUntilUncongestedAsync(stopping).ConfigureAwait(false);
-                // Otherwise a client could fill the queue by sending a few requests on each of many new connections.
+                // The periodic wait below limits only one connection. Without this check, a client could still fill
+                // the node's queue by sending a few requests on each of many new connections.
                 if (port.IsNodeQueueFull())
                     await port.WaitForNodeThreadAsync().WaitAsync(stopping).ConfigureAwait(false);
                 if (!TryHandle(AddAuthor(ask))) break;
+                // Periodically let the node's thread catch up, so that this connection cannot fill its queue.
                 if (requestCount % ProgramCalls.MaxOpen == 0)
                     await port.WaitForNodeThreadAsync().WaitAsync(stopping).ConfigureAwait(false);
             }
@@ -124,6 +143,7 @@ internal sealed class ClientSession(
                 _writeTask = WriteAsync();
     }
 
+    /// <summary>Ends a call as lost, because no answer will come.</summary>
     public void Lose(ulong call)
     {
         lock (calls) PostAndFlush(calls.Lose(call));
@@ -147,10 +167,13 @@ internal sealed class ClientSession(
     /// <summary>Looks up who the client is, if this request depends on it.</summary>
     private async ValueTask IdentifyUserAsync(ClientAsk? ask, CancellationToken stopping)
     {
+        // The system user of the monitor service may make some requests without being an administrator, unless it
+        // connects as a gateway on behalf of someone else (a delegation).
         var trustsMonitor = ask?.Request is ClientRequest { IsUnrestrictedForMonitor: true };
         if (!MayAdminister && trustsMonitor && Delegation.FromPeer(socket) is null)
             calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeer(socket), stopping).ConfigureAwait(false);
 
+        // The person behind the client is looked up once, at the first request that is audited or administrative.
         if (_user is not null || !MayUse) return;
         var needsLogin =
             ask?.Request is ClientRequest { AuditText: not null } or ChangeState { Needs: ClientAccess.Administer };
@@ -202,6 +225,7 @@ internal sealed class ClientSession(
         lock (calls)
         {
             PostAndFlush(calls.Take(ask));
+            // A client is hopeless if it keeps sending requests and never reads that its calls were lost.
             return !calls.IsHopeless;
         }
     }
@@ -271,8 +295,8 @@ internal sealed class ClientSession(
         var sent = socket.Send(bytes, SocketFlags.None, out var error);
         if (error is SocketError.Success or SocketError.WouldBlock) return Math.Max(0, sent);
         if (error is not (SocketError.Shutdown or SocketError.ConnectionReset)) throw new SocketException((int)error);
-        // Keep reading the requests that are still in the socket, or a group member that has left would seem to have
-        // died.
+        // The client has closed its end, so its answers are discarded. Do not close the socket yet: it may still hold
+        // unread requests, such as one to leave a process group, without which the client would seem to have died.
         socket.Shutdown(SocketShutdown.Receive);
         return bytes.Length;
     }

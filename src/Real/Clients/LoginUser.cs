@@ -17,8 +17,15 @@ internal sealed record LoginUser(string Login = "", string Sudo = "")
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     /// <summary>The text that follows the user and process in the audit trail, such as <c>login=carol</c>.</summary>
-    public string AuditSuffix =>
-        (Login == "" ? "" : $" login={Login}") + (Sudo == "" || Sudo == Login ? "" : $" sudo={Sudo}");
+    public string AuditSuffix
+    {
+        get
+        {
+            var loginField = Login == "" ? "" : $" login={Login}";
+            var sudoField = Sudo == "" || Sudo == Login ? "" : $" sudo={Sudo}";
+            return loginField + sudoField;
+        }
+    }
 
     /// <summary>Identifies the person at the other end. Both names are empty if the lookup fails or is late.</summary>
     /// <param name="isTrusted">
@@ -43,8 +50,9 @@ internal sealed record LoginUser(string Login = "", string Sudo = "")
     }
 
     /// <summary>
-    /// Shortens the caller and login to fit the author field of an entry. The process id is dropped first, because the
-    /// person is more informative.
+    /// Joins <paramref name="caller"/>, which is the client's user followed by its process id, with
+    /// <see cref="AuditSuffix"/>. If that is too long for the author field of a log entry, the process id is dropped
+    /// first, because the person is more informative. What is still too long is cut off.
     /// </summary>
     public string FormatAuthor(string caller)
     {
@@ -55,7 +63,8 @@ internal sealed record LoginUser(string Login = "", string Sudo = "")
 
     private static LoginUser ReadFromProcess(int process, bool isTrusted)
     {
-        // If /proc belongs to another PID namespace, the id names a different process there.
+        // /proc/self links to this process's id as /proc sees it. If that differs, /proc belongs to another PID
+        // namespace, where the client's id names a different process.
         if (new FileInfo("/proc/self").LinkTarget != $"{Environment.ProcessId}") return new();
         // The login id of a process that belongs to no login session is uint.MaxValue.
         var hasLogin = uint.TryParse(ReadProcFile(process, "loginuid"), CultureInfo.InvariantCulture, out var user)
@@ -68,7 +77,8 @@ internal sealed record LoginUser(string Login = "", string Sudo = "")
     }
 
     /// <summary>
-    /// Shortens a name, and replaces each character that could break a <c>key=value</c> field of the audit trail.
+    /// Shortens a name, and replaces each character that could break a <c>key=value</c> field of the audit trail. Only
+    /// printable ASCII remains, without the space, '!', '"' and '='.
     /// </summary>
     private static string Sanitize(string name) =>
         string.Concat(name.Take(MaxNameLength).Select(each => each is > '"' and <= '~' and not '=' ? each : '_'));

@@ -13,6 +13,7 @@ internal sealed class FenceMetaData(ChildRunner children)
     private static readonly TimeSpan MetaDataTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ModificationTimeTimeout = TimeSpan.FromSeconds(1);
 
+    /// <summary>The attributes of an <c>on</c> action, either of which declares that the agent unfences.</summary>
     private static readonly string[] UnfencingFlags = ["automatic", "on_target"];
 
     // Static, so that a node that restarts within this process neither waits for its agents again nor loses their
@@ -25,7 +26,7 @@ internal sealed class FenceMetaData(ChildRunner children)
     /// <summary>The running or last read of each agent file's modification time.</summary>
     private static readonly ConcurrentDictionary<string, Task<DateTime>> ModificationTimeReads = new();
 
-    /// <summary>Gets the abilities of an agent, from the cache if possible.</summary>
+    /// <summary>Gets the abilities that an agent declares in its meta-data, from the cache if possible.</summary>
     /// <param name="agent">
     /// The call that needs the abilities. An urgent one uses the cached result, even a failed one, without checking the
     /// agent's file.
@@ -95,12 +96,14 @@ internal sealed class FenceMetaData(ChildRunner children)
     {
         var actions = agent.Elements("actions").Elements("action").ToList();
         var parameters = agent.Elements("parameters").Elements("parameter").ToList();
-        // A list without any way to fence is incomplete, so it does not show that 'status' is missing.
+        // An agent that lists neither 'off' nor 'reboot' has an incomplete list of actions. Treat it as having no list,
+        // so that nobody concludes that the agent lacks other actions, such as 'status'.
         if (!actions.Exists(each => GetName(each) is "off" or "reboot")) actions.Clear();
         return new FenceAbilities(actions.ConvertAll(GetName), parameters.ConvertAll(GetName))
         {
             Unfences = actions.Exists(each => GetName(each) == "on"
                 && UnfencingFlags.Any(flag => GetAttribute(each, flag) is "1" or "true")),
+            // With the method 'cycle', a reboot is one command of the device instead of off and then on.
             Cycles = parameters.Exists(
                 each => GetName(each) == "method" && GetAttribute(each.Element("content"), "default") == "cycle"),
             // The parameters that are aliases for the command-line option --action.
@@ -118,5 +121,9 @@ internal sealed class FenceMetaData(ChildRunner children)
     private static string GetAttribute(XElement? element, string attribute) =>
         element?.Attribute(attribute)?.Value ?? "";
 
+    /// <summary>The cached result of one meta-data call.</summary>
+    /// <param name="ModifiedAt">The modification time of the agent's file then; null if it could not be read.</param>
+    /// <param name="Abilities">What the agent has declared.</param>
+    /// <param name="HasAnswered">False if the call failed, so that the abilities are unknown.</param>
     private sealed record Entry(DateTime? ModifiedAt, FenceAbilities Abilities, bool HasAnswered);
 }

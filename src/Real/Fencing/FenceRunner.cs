@@ -74,9 +74,11 @@ internal sealed class FenceRunner(
         return why is null ? null : $"fence agent {device.Agent}, of device {device.Id}: {why}";
     }
 
+    /// <summary>Starts the power request of a component. The reply goes to <c>onReply</c>.</summary>
     public void Ask(int component, PowerCall call)
     {
         var device = call.Device;
+        // Condemn writes a poison pill to the shared disk, ReadSentence reads it, and Check tests that the disk works.
         var isPillAction = call.Action is PowerAction.Condemn or PowerAction.ReadSentence or PowerAction.Check;
         if (device.IsPoisonPill && isPillAction)
         {
@@ -97,10 +99,16 @@ internal sealed class FenceRunner(
     }
 
     /// <summary>
-    /// Reads the meta-data of the fence agents, and returns the configuration with each device that unfences marked as
-    /// cutting off storage. See <see cref="AgentScopes.ApplyScopes"/> and <see cref="AgentScopes.GetUnfencingAgents"/>.
+    /// Reads the meta-data of the fence agents, and returns the configuration with the scope of each device set. The
+    /// scope says what fencing cuts off: a device whose agent declares unfencing cuts only the node's storage, and not
+    /// its power. See <see cref="AgentScopes.ApplyScopes"/> and <see cref="AgentScopes.GetUnfencingAgents"/>.
     /// </summary>
-    /// <param name="remembered">The agents that are known to need unfencing; see <see cref="UnfencingAgents"/>.</param>
+    /// <param name="next">The configuration to complete.</param>
+    /// <param name="running">The current configuration, whose devices keep their scope; null at the start.</param>
+    /// <param name="remembered">
+    /// The agents that have declared unfencing before, which counts if their meta-data cannot be read now. See
+    /// <see cref="UnfencingAgents"/>.
+    /// </param>
     public async Task<ClusterConfiguration> ScopeAsync(
         ClusterConfiguration next, ClusterConfiguration? running, params string[] remembered)
     {
@@ -108,9 +116,15 @@ internal sealed class FenceRunner(
             AgentScopes.GetDevicesNeedingMetaData(next, running).Select(device => device.Agent).Distinct().ToList();
         var agentAbilities =
             await Task.WhenAll(agents.Select(each => DescribeAsync(each, isUrgent: true))).ConfigureAwait(false);
-        return AgentScopes.ApplyScopes(next, running, device => AgentScopes.ApplyRememberedUnfencing(
-            agentAbilities[agents.IndexOf(device.Agent)], remembered.Contains(device.Agent),
-            UnfencingAgents.IsLearned(device.Agent)));
+        return AgentScopes.ApplyScopes(next, running, GetAbilities);
+
+        FenceAbilities GetAbilities(FencingDevice device)
+        {
+            var declared = agentAbilities[agents.IndexOf(device.Agent)];
+            var isRemembered = remembered.Contains(device.Agent);
+            var isLearnedAtRunTime = UnfencingAgents.IsLearned(device.Agent);
+            return AgentScopes.ApplyRememberedUnfencing(declared, isRemembered, isLearnedAtRunTime);
+        }
     }
 
     /// <summary>
@@ -119,8 +133,8 @@ internal sealed class FenceRunner(
     /// </summary>
     public async Task<FencingDevice?> FindMisclassifiedDeviceAsync()
     {
-        foreach (var device in configuration.Fencing.Where(AgentScopes.IsAssumedPowerSwitch)
-            .DistinctBy(each => each.Agent))
+        var assumedSwitches = configuration.Fencing.Where(AgentScopes.IsAssumedPowerSwitch);
+        foreach (var device in assumedSwitches.DistinctBy(each => each.Agent))
         {
             if (GetAgentPath(device.Agent) is not { } path || !FenceMetaData.HasFailed(path)) continue;
             var abilities = await DescribeAsync(device.Agent, isUrgent: false).ConfigureAwait(false);
@@ -146,7 +160,7 @@ internal sealed class FenceRunner(
         var spec = new ChildSpec(
             path, Arguments: [], Environment, Input: "", call.Timeout, IsUrgent: call.Action != PowerAction.Check);
         var rules = new FenceParameters(device);
-        // Do not read the files of parameters that would be ignored anyway.
+        // A parameter may name a file that holds its value. Do not read that file if the parameter is ignored anyway.
         var usedParameters = device.Parameters.Where(
             each => !ParameterName.IsFromFile(each.Key) || rules.WhyIgnored(each.Key, each.Value) is null);
         _parameterFiles.Resolve(
@@ -188,6 +202,7 @@ internal sealed class FenceRunner(
     {
         if (GetAgentPath(agent) is not { } path) return Task.FromResult(FenceAbilities.Unknown);
         var described = new TaskCompletionSource<FenceAbilities>(TaskCreationOptions.RunContinuationsAsynchronously);
+        // The call needs no timeout of its own, because FenceMetaData limits it.
         MetaData.Get(
             new ChildSpec(path, Arguments: [], Environment, Input: "", TimeSpan.MaxValue, isUrgent),
             described.SetResult);

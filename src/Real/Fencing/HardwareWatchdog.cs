@@ -25,6 +25,7 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control ioctl, string sy
     /// </summary>
     private const byte DisarmCharacter = (byte)'V';
 
+    /// <summary>The open device, whose watchdog is armed; null while this process does not have it open.</summary>
     private FileStream? _file;
     private bool _isResetting;
 
@@ -86,9 +87,12 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control ioctl, string sy
             : $"it cannot be set to {seconds} s: {Marshal.GetLastPInvokeErrorMessage()}";
         if (fault is null) return file;
         // Opening has armed the watchdog, so disarm it again, unless other nodes may already rely on it.
+        var mayBeReliedOn = call.IsRunning;
         using (file)
-            if (!call.IsRunning)
-                file.WriteByte(DisarmCharacter);
+        {
+            if (!mayBeReliedOn) file.WriteByte(DisarmCharacter);
+        }
+
         throw new IOException(fault);
     }
 
@@ -100,14 +104,17 @@ internal sealed class HardwareWatchdog(HardwareWatchdog.Control ioctl, string sy
     private string? WhyStoppedByClose(FileStream file)
     {
         Span<int> info = new int[10]; // struct watchdog_info: options, firmware, 32 bytes of identity.
+        // If the driver does not answer, go on as if it had no options and an empty identity.
         if (ioctl((int)file.SafeFileHandle.DangerousGetHandle(), GetSupportRequest, ref info[0]) != 0) info.Clear();
         var identity = Encoding.UTF8.GetString(MemoryMarshal.AsBytes(info[2..])).Split('\0')[0];
         // ipmi_watchdog has the magic close, but declares no options.
         if ((info[0] & MagicCloseOption) != 0 || identity == "IPMI") return null;
+        // The kernel describes the device in sysfs under its file name. /dev/watchdog is an alias of /dev/watchdog0.
         var name = File.ResolveLinkTarget(file.Name, returnFinalTarget: true)?.Name ?? Path.GetFileName(file.Name);
         var folder = Path.Combine(sysfsFolder, name == "watchdog" ? "watchdog0" : name);
         // With "nowayout", nothing can stop the watchdog. The identity shows that the folder describes this device.
-        return ReadAttribute("identity") == identity && ReadAttribute("nowayout") == "1"
+        var isUnstoppable = ReadAttribute("identity") == identity && ReadAttribute("nowayout") == "1";
+        return isUnstoppable
             ? null
             : "its driver has no WDIOF_MAGICCLOSE, so it would stop if this process died; "
                 + "load it with nowayout=1, or use another watchdog";

@@ -16,8 +16,9 @@ namespace Ocf.Real;
 internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log) : IHostObserver
 {
     /// <summary>
-    /// For each component, by index: whether its steps can change the status. Those of the liveness and link components
-    /// cannot, and they run constantly.
+    /// For each component, by index: whether its steps can change the status. The link, which handles
+    /// <see cref="Outgoing"/> messages, and the components that write nothing (<c>HearsLate</c>), such as liveness, are
+    /// excluded. Their steps cannot change it, and they run constantly.
     /// </summary>
     private readonly bool[] _affectsStatus =
     [
@@ -36,6 +37,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// <summary>For each node, the tick count before which no further fault of that peer is logged.</summary>
     private readonly long[] _quietUntil = new long[NodeSet.Capacity];
     private PacketRefusalText _refusalText = new(configuration);
+
+    /// <summary>The tick count until which a peer's different configuration is not logged.</summary>
     private long _differencesExpectedUntil;
 
     // The last logged state, so that only changes are logged.
@@ -44,7 +47,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     private ViewId _view;
     private int _level;
 
-    /// <summary>Set once the node has left. <see cref="Left"/> is raised with it after the goodbye.</summary>
+    /// <summary>
+    /// Set once the node has left. <see cref="Left"/> is raised with it only at <see cref="GoodbyeSaid"/>, when the
+    /// peers have learnt of the departure or have had time to.
+    /// </summary>
     private Departing? _departure;
 
     /// <summary>Raised when something that the node's status shows may have changed.</summary>
@@ -106,6 +112,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case CommandAudited command:
                 log.Notice("audit", $"{command.User}: {command.Command}: {command.Outcome}");
                 break;
+            // A peer with another release is always logged. One with another configuration is not logged while the
+            // members are applying a change.
             case ConfigurationDiffers differs
                 when differs.IsRelease || Environment.TickCount64 > _differencesExpectedUntil:
                 log.Error("config", differs.Describe(configuration));
@@ -156,12 +164,15 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 log.Warning("quorum", $"this node {changed.Warning}");
                 break;
             case ElectorateEstablished { Electorate: var electorate }:
-                var configuredNodes = configuration.AllNodes; // An earlier attempt may name a node that is removed now.
-                log.Notice("quorum", $"the voters are {JoinNames(electorate.Voters & configuredNodes)}"
-                    + (electorate.TieBreaker.IsEmpty
-                        ? ""
-                        : $"; {JoinNames(electorate.TieBreaker & configuredNodes)} wins a tie")
-                    + (electorate.Identity == 0 ? "" : $"; {witness} is enrolled"));
+                // An earlier attempt to establish the electorate may name a node that has since been removed.
+                var configuredNodes = configuration.AllNodes;
+                var voters = JoinNames(electorate.Voters & configuredNodes);
+                var tieText = electorate.TieBreaker.IsEmpty
+                    ? ""
+                    : $"; {JoinNames(electorate.TieBreaker & configuredNodes)} wins a tie";
+                var isWitnessEnrolled = electorate.Identity != 0;
+                var witnessText = isWitnessEnrolled ? $"; {witness} is enrolled" : "";
+                log.Notice("quorum", $"the voters are {voters}" + tieText + witnessText);
                 break;
         }
     }
@@ -218,7 +229,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             ? new LogFact(LogEvent.ResourceStarted, [resource.Id], duration)
             : null;
         text += $" ({duration.TotalMilliseconds:F0} ms)";
-        // Only the executor knows whether the answer to a monitor or a reload is a failure.
+        // An exit code other than 0 need not be a failure for a monitor or a reload. Only the component that requested
+        // the action can tell, so these are never logged as errors here.
         if (AgentVerdict.Exited(reply, code: 0) || action is AgentAction.Monitor or AgentAction.Reload)
             log.Notice("resource", text, fact);
         else log.Error("resource", text);
@@ -226,6 +238,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
 
     public void OnPacketsRefused(PacketRefusal refusal) => log.Error("network", _refusalText.Describe(refusal));
 
+    /// <summary>Logs a failure of the <see cref="BootNotesFile"/>.</summary>
     public void OnNotesLost(string reason) => log.Warning("store", reason);
 
     private static bool IsExpectedMonitorResult(AgentReply reply) =>

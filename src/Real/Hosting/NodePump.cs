@@ -39,6 +39,8 @@ internal sealed class NodePump : IDisposable
     private readonly Thread _thread;
     private NodeHost? _host;
     private IBatchingPort[] _ports = [];
+
+    /// <summary>When the ports began to buffer their current output: at the turn's start or the last flush.</summary>
     private Instant _bufferingSince;
 
     public NodePump(RealClock clock, string name)
@@ -123,6 +125,7 @@ internal sealed class NodePump : IDisposable
     {
         try
         {
+            // The thread runs at realtime priority if it may, and accounts for its CPU time after each turn.
             using var priority = new SporadicPriority(TimeProvider.System, ClockReading.ThreadTime);
             IsRealtime = priority.IsRealtime;
             while (_host is { IsHalted: false } host && RunTurn(host)) priority.EndTurn();
@@ -134,6 +137,7 @@ internal sealed class NodePump : IDisposable
             _host?.Halt(bug.Message);
         }
 
+        // The thread ends, so the guard must no longer expect it to check in.
         Guard?.SetDeadline(Timeout.Infinite);
         if (!_mailbox.IsStopping) Ended?.Invoke();
     }
@@ -144,6 +148,7 @@ internal sealed class NodePump : IDisposable
     {
         var timeout = _clock.MillisecondsUntilNext();
         foreach (var port in _ports) timeout = ShorterTimeout(timeout, port.MillisecondsUntilFlush);
+        // The guard counts this thread as late if it is not back here soon after the timeout.
         Guard?.SetDeadline(timeout);
         _mailbox.Wait(timeout);
         // Read the sockets even if a timer is due: a delayed node must receive its peers' packets before it judges them
@@ -170,6 +175,7 @@ internal sealed class NodePump : IDisposable
     /// <summary>Compares the timeouts as unsigned numbers, so that the infinite one (-1) is the longest.</summary>
     private static int ShorterTimeout(int first, int second) => unchecked((int)Math.Min((uint)first, (uint)second));
 
+    /// <summary>Handles queued client requests, until the batch size or the time budget is reached.</summary>
     private void ServeClients(NodeHost host)
     {
         var began = _clock.Now;

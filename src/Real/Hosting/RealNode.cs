@@ -67,6 +67,7 @@ internal enum NodeEndReason
 /// </summary>
 internal sealed class RealNode : IClusterFile, IDisposable
 {
+    // The kinds of problem that this class reports in the status, each with its id, its text and its remedy.
     private static readonly FindingKind SecretExposed = new(
         "secret-exposed", "{fault}", "keep the secret in a file that only root can read")
     { Form = FindingForm.Clause };
@@ -85,15 +86,27 @@ internal sealed class RealNode : IClusterFile, IDisposable
     private readonly NodeHost _host;
     private readonly ChildRunner _children;
     private readonly FileDisk _disk;
+
+    /// <summary>Records that are valid only until the machine reboots; null for a node without a socket.</summary>
     private readonly BootNotesFile? _bootNotes;
+
+    /// <summary>Reports the free space of the data directory.</summary>
     private readonly SpaceWatch _space;
+
+    /// <summary>Serves the shared disks through a helper process; null if this process opens them itself.</summary>
     private readonly SharedDisks? _sharedDisks;
+
+    /// <summary>The helper commands that resource agents call.</summary>
     private readonly AgentCommands _commands;
     private readonly AgentRunner _agents;
     private readonly FenceRunner _fenceRunner;
     private readonly NodeEvents? _events;
+
+    /// <summary>Reports when all network interfaces of this node lose their link (carrier).</summary>
     private CarrierWatch _carrier;
     private EndPoints _endPoints;
+
+    /// <summary>1 once the node has ended, and otherwise 0. It is an integer for the atomic exchange.</summary>
     private int _hasEnded;
 
     public RealNode(
@@ -124,6 +137,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _sharedDisks = options.DiskProgram is { } program ? new SharedDisks(program, options.DataDirectory) : null;
         // The files that are created below may need the reserved space if the disk is full.
         using var loan = Reserve.Lend();
+        // The notes mark each child process, so that the next incarnation can kill the agents that are left running.
         var notes = new ChildNotes(options.DataDirectory);
         KilledLeftoverAgents = notes.KillLeftovers();
         _children = new ChildRunner(options.AdoptsOrphans, notes);
@@ -137,6 +151,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         ReplacedAgents = new ReplacedAgentCheck(agents, _fenceRunner);
         _agents = CreateAgentRunner(configuration, agents, events);
         Stack = Composition.Build(configuration, self);
+        // The first two arguments are different overloads: one posts an event, and the other an action.
         Clients = new ClientPort(Pump.PostClientRequest, Pump.PostClientRequest, Pump.Poller, Codec, Stack)
         {
             IsNodeQueueFull = Pump.IsClientQueueFull,
@@ -190,8 +205,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     public ReplacedAgentCheck ReplacedAgents { get; }
 
+    /// <summary>The disk space that is set aside so that the store keeps working on a full file system.</summary>
     public StoreReserve Reserve => _disk.Reserve;
 
+    /// <summary>The length of the incomplete write that was cut from the store at the start, after a crash.</summary>
     public int TornBytes => _disk.TornBytes;
 
     public StoreMigration Migration { get; }
@@ -204,12 +221,13 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public void Start()
     {
         var incarnation = Incarnations.FromWallClock(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
-        // An incarnation must not begin within the time unit of its own number, or the next one could get the same
-        // number.
+        // With an empty store, the incarnation number comes from the wall clock alone. Wait for one unit of that clock,
+        // so that the next incarnation gets a higher number even if this one ends at once without storing its own.
         if (_disk.Recovered.Count == 0) Thread.Sleep(Incarnations.ClockUnit);
         // The host's start is queued first, before anything that the network receives.
         Pump.Start(_host, [Clients, Network], () => _host.Start(
             _disk.Recovered, incarnation, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
+        // Turn on the optional features whose components are part of this node.
         if (IsCommandHandled(typeof(HistoryWanted))) Pump.PostCommand(new HistoryWanted());
         if (IsCommandHandled(typeof(ClockComparisonWanted))) Pump.PostCommand(new ClockComparisonWanted());
         Network.Start(Pump.Poller);
@@ -229,7 +247,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>Why the key files would not let this node start and join again; null if they would.</summary>
     internal string? KeyFault { get; set; }
 
-    /// <summary>Reads the time and the author of a revision.</summary>
+    /// <summary>Returns the time, in Unix seconds, and the author of a revision, for the status.</summary>
     public Func<AgreedText, (long At, string By)> LastChange { get; set; } = _ => (0, "");
 
     /// <summary>
@@ -238,6 +256,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// </summary>
     private IReadOnlyList<string> WrongParameters { get; set; } = [];
 
+    /// <summary>Notices about resources whose stop timeout is too short for their agent.</summary>
     private IReadOnlyList<Finding> ShortTimeouts { get; set; } = [];
 
     /// <summary>Finds out whether this node can run programs at all, and which ones it lacks.</summary>
@@ -269,8 +288,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
         var faults = await _agents.FindWrongParametersAsync(
                 warn, (resource, agent) => timeouts.Add(MachineNotices.CheckStopTimeout(resource, agent)))
             .ConfigureAwait(false);
-        // ApplyConfiguration replaces the list Missing, so another list means that the configuration has changed.
-        if (!ReferenceEquals(missingBefore, MissingAgents)) return [];
+        // ApplyConfiguration always assigns a new list to MissingAgents. So a different list object means that the
+        // configuration has changed during the check, whose results are then outdated.
+        var hasConfigurationChanged = !ReferenceEquals(missingBefore, MissingAgents);
+        if (hasConfigurationChanged) return [];
         ShortTimeouts = [.. timeouts.OfType<Finding>()];
         WrongParameters = faults;
         return faults;
@@ -416,6 +437,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         if (Stack.Of<IAttributes>().Find(name) != value) _host.OnCommand(new SetAttribute(name, value, TimeSpan.Zero));
     }
 
+    /// <summary>Collects what the status shows about this machine, and the components cannot know themselves.</summary>
     private MachineFacts ReadMachineFacts() => new(
         Version, [.. MissingAgents, .. Secrets.Unusable],
         [.. Network.Refused.Recent.Select(new PacketRefusalText(Configuration).Describe)])
@@ -443,7 +465,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     private void SwitchAddresses(NodeAddresses addresses, TimingOptions nextTiming)
     {
-        // The old addresses stay in use until every node can have switched, under the slower of the two timings.
+        // Each node switches at a different moment, so the old addresses stay in use for TakeUp, the longest that a
+        // node may lag behind. That time grows with the token, so use the timing with the longer token.
         var slower = nextTiming.Token > Configuration.Timing.Token ? nextTiming : Configuration.Timing;
         Network.SwitchAddresses(addresses, slower.TakeUp, Pump.Poller);
         _endPoints = addresses.EndPoints;

@@ -13,12 +13,17 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class HostNames
 {
-    /// <summary>The most arbiters that are remembered. Replaced ones count too: a view may need their vote.</summary>
+    /// <summary>
+    /// The most arbiters that are remembered. An arbiter that the cluster file no longer names is kept too, because a
+    /// view may still need its vote.
+    /// </summary>
     private const int MaxArbiters = 256;
 
     private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(3);
 
     private readonly ConcurrentDictionary<string, IPAddress[]> _addressesByName = new();
+
+    // The lookups that are running, or whose answer has not been used yet, by host name.
     private readonly Dictionary<string, Task<IPAddress[]>> _lookups = [];
     private readonly string? _file;
     private readonly Lock _saveLock = new();
@@ -42,6 +47,7 @@ internal sealed class HostNames
     /// <summary>Resolves a name. It may block indefinitely.</summary>
     public Func<string, IPAddress[]> Resolver { get; init; } = AddressInfo.Resolve;
 
+    /// <summary>Chooses one address for a node whose name has several.</summary>
     public AddressSelector Choice { get; init; } = AddressSelector.OfThisMachine;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
@@ -65,12 +71,16 @@ internal sealed class HostNames
     /// Looks up the names whose remembered addresses do not suffice: unknown names, and this node's own if the machine
     /// has lost that address.
     /// </summary>
-    public Task PrepareAsync(ClusterConfiguration cluster, NodeId self) => LookUpAsync(
-        NamesOf(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name))).Union(UnresolvedNames(cluster)));
+    public Task PrepareAsync(ClusterConfiguration cluster, NodeId self)
+    {
+        var ownNamesWithoutLocalAddress = NamesOf(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name)));
+        return LookUpAsync(ownNamesWithoutLocalAddress.Union(UnresolvedNames(cluster)));
+    }
 
     /// <summary>
-    /// Looks up the names of the silent nodes, and this node's own if it hears no peer. A node that is in contact keeps
-    /// its address, so that a wrong answer cannot split the cluster.
+    /// Looks up the names of the peers that are not in <paramref name="reachable"/>, and all unresolved names. If no
+    /// peer is reachable, it looks up this node's own names too. A node that is in contact keeps its address, so that a
+    /// wrong answer from the name service cannot split the cluster.
     /// </summary>
     /// <returns>Whether an address has changed.</returns>
     public async Task<bool> RefreshAsync(ClusterConfiguration cluster, NodeId self, NodeSet reachable)
@@ -111,9 +121,13 @@ internal sealed class HostNames
     public void InheritAddresses(ClusterConfiguration previous, ClusterConfiguration next)
     {
         foreach (var node in previous.AllNodes & next.AllNodes)
-        foreach (var (old, host) in previous.Nodes[node.Index].Addresses.Zip(next.Nodes[node.Index].Addresses))
-            if (IsName(host) && AddressesOf(old) is [_, ..] addresses)
-                _addressesByName.TryAdd(host, addresses);
+        {
+            // A node has one host for each network, so hosts at the same position correspond.
+            var hostPairs = previous.Nodes[node.Index].Addresses.Zip(next.Nodes[node.Index].Addresses);
+            foreach (var (oldHost, newHost) in hostPairs)
+                if (IsName(newHost) && AddressesOf(oldHost) is [_, ..] addresses)
+                    _addressesByName.TryAdd(newHost, addresses);
+        }
     }
 
     /// <summary>Returns the end points of all nodes from the remembered addresses, without any lookup.</summary>
@@ -198,13 +212,15 @@ internal sealed class HostNames
         // A network has one address family: that of its first IP literal, or else that of this node's name.
         var referenceHost = hosts.FirstOrDefault(host => !IsName(host), hosts[self.Index]);
         var family = AddressesOf(referenceHost).FirstOrDefault()?.AddressFamily;
+        // For each node, the addresses to choose from: an IP literal as it is, or a name's addresses of that family.
         var candidates = Array.ConvertAll(
             hosts, host => Array.FindAll(AddressesOf(host), each => each.AddressFamily == family || !IsName(host)));
         var endPoints = new IPEndPoint?[hosts.Length];
         foreach (var (index, chosen) in Choice.Choose(candidates, self.Index).Index())
         {
             if (chosen is null) continue;
-            var port = cluster.Nodes[index].Port is > 0 and var configured ? configured : NodeConfiguration.DefaultPort;
+            var configuredPort = cluster.Nodes[index].Port;
+            var port = configuredPort > 0 ? configuredPort : NodeConfiguration.DefaultPort;
             endPoints[index] = new IPEndPoint(chosen, port);
         }
 

@@ -13,9 +13,15 @@ internal sealed class NetworkPaths : IDisposable
 {
     private readonly NodeId _self;
     private readonly Action<int> _onRefused;
+
+    // The path of each network, by the network's index.
     private Path[] _current = [];
+
+    // The paths to the addresses from before the last change, and the time in milliseconds until which they are used.
     private Path[] _previous = [];
     private long _previousUntil;
+
+    // The nodes of the configuration.
     private NodeSet _nodes;
 
     // The number of address changes that are prepared but not yet applied or discarded. While there is one, the
@@ -89,13 +95,15 @@ internal sealed class NetworkPaths : IDisposable
     /// </param>
     public void SwitchTo(NodeAddresses next, long until)
     {
+        // For each network, this node's socket: one that was just bound, or an existing one at an unchanged address.
         NodeSocket[] sockets = [.. next.Bound, .. Sockets];
         var ownSockets =
             next.EndPoints.Of(_self).Select(endPoint => sockets.First(socket => socket.LocalEndPoint.Equals(endPoint)));
         Path[] paths = [.. ownSockets.Zip(next.EndPoints.Networks, (socket, to) => new Path(socket, Serialize(to)))];
         _previousUntil = until;
         _nodes = next.EndPoints.Nodes;
-        next.Release();
+        next.Release(); // The change no longer counts in _preparedChanges.
+        // The paths so far become the previous ones, and keep only the addresses that have changed.
         Path[] replaced = [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))];
         SetPaths(paths, replaced);
     }
@@ -124,6 +132,7 @@ internal sealed class NetworkPaths : IDisposable
         return null;
     }
 
+    /// <summary>Forgets the reports that a node's port is closed, because a packet has come from it.</summary>
     public void ClearClosed(NodeId node)
     {
         foreach (var path in _current) path.Closed -= node;
@@ -160,11 +169,13 @@ internal sealed class NetworkPaths : IDisposable
         return pathCount;
     }
 
+    /// <summary>Opens a socket at each of this node's next addresses at which it does not listen yet.</summary>
     private NodeAddresses Bind(EndPoints next)
     {
         var own = next.Of(_self);
         var bound = new List<NodeSocket>();
-        // An interface that is down may have no address. The node must go on with its other networks then.
+        // An interface that is down may have no address. If the machine has at least one of the node's addresses, the
+        // others may therefore be absent, and the node goes on with the networks that it has.
         var mayBeAbsent = own.Length > 1 && own.Any(each => NodeSocket.IsLocal(each.Address));
         Interlocked.Increment(ref _preparedChanges);
         var addresses = new NodeAddresses(next, bound, () => Interlocked.Decrement(ref _preparedChanges));
@@ -208,8 +219,8 @@ internal sealed class NetworkPaths : IDisposable
         }
 
         /// <summary>
-        /// Returns this path without the addresses that the next one also has. It keeps the previous socket, since the
-        /// new one may be of another family or subnet.
+        /// Returns this path without the addresses that its successor also has, so that no packet is sent twice to one
+        /// address. The result keeps this path's socket, because the successor's may be of another family or subnet.
         /// </summary>
         public Path Without(Path? next) =>
             new(From, [.. To.Select((each, i) => Equals(each, next?.To.ElementAtOrDefault(i)) ? null : each)]);

@@ -8,7 +8,19 @@ namespace Ocf.Real;
 /// each peer, encryption, and fragmentation. It uses no socket, so it can be tested with plain bytes. Not thread-safe.
 /// </summary>
 /// <remarks>
+/// <para>
+/// Each side has a random session id, which is new in each incarnation. A node sends a greeting (<c>Hello</c>) with a
+/// random challenge, and the peer returns an answer that is authenticated with the cluster key. The answer proves the
+/// peer's session id, and the node creates the session from both ids. The peer does the same in the other direction.
+/// A data packet carries the sender's id, and is "bound" to the recipient's, so it is refused once either has
+/// restarted. Greetings are rate-limited, so this class sends one whenever the two sides may be out of step.
+/// </para>
+/// <para>
+/// During a key rotation a node accepts two keys: the current one at index 0, and the former one after it.
+/// </para>
+/// <para>
 /// A message longer than a packet is split into chunks here rather than by IP, because firewalls may drop IP fragments.
+/// </para>
 /// </remarks>
 internal sealed class SecureChannel : IDisposable
 {
@@ -21,6 +33,8 @@ internal sealed class SecureChannel : IDisposable
 
     private readonly NodeId _self;
     private readonly Transmit _transmit;
+
+    // The current peers, by node index; null for a node that is not a peer.
     private readonly Peer?[] _peers = new Peer?[NodeSet.Capacity];
 
     // Every peer created so far, including removed ones, so that their sessions continue if they are added again.
@@ -59,6 +73,7 @@ internal sealed class SecureChannel : IDisposable
         if (header.Recipient != _self.Index || !isFromOtherNode) return null;
         if (_peers[header.Sender] is not null) return null;
         var peer = GetOrCreatePeer(new NodeId(header.Sender));
+        // FindKey returns the index of the key that authenticates the packet, or -1 if none does.
         return peer.Handshake.FindKey(frame) >= 0 ? peer.Node : null;
     }
 
@@ -91,11 +106,13 @@ internal sealed class SecureChannel : IDisposable
     /// <returns>The peers that have not proved it.</returns>
     public NodeSet AskForKey(bool isPrevious)
     {
+        // The former key is the last of the accepted keys, and the current key is the first.
         var keyIndex = isPrevious ? ^1 : 0;
         var lacking = NodeSet.Empty;
         foreach (var peer in _peers)
         {
-            if (peer is null || peer.Session?.HasProvedKey[keyIndex] == true) continue;
+            if (peer is null) continue;
+            if (peer.Session is { } session && session.HasProvedKey[keyIndex]) continue;
             lacking += peer.Node;
             Greet(peer);
         }
@@ -110,6 +127,8 @@ internal sealed class SecureChannel : IDisposable
     /// <returns>False if none of the current keys will remain.</returns>
     public bool PrepareFor(ClusterKey next)
     {
+        // When a rotation begins, the last key of the next set is its former key, which is the one in use now. When the
+        // rotation ends, the next set has only the new key.
         var remainingKey = next.AcceptedKeys[^1];
         if (_key.IndexOf(remainingKey) < 0) return false;
         foreach (var peer in _peers) peer?.Session?.SendWith(remainingKey);
@@ -119,6 +138,7 @@ internal sealed class SecureChannel : IDisposable
     /// <summary>Returns whether this channel shares at least one key with the given set.</summary>
     public bool SharesKeyWith(ClusterKey key) => Array.Exists(key.AcceptedKeys, each => _key.IndexOf(each) >= 0);
 
+    /// <summary>Whether the peer can read several messages in one packet. See <see cref="MessageBundles"/>.</summary>
     public bool SupportsBundles(NodeId node) => _peers[node.Index] is { SupportsBundles: true };
 
     /// <summary>Switches to other keys, and keeps the existing sessions.</summary>
@@ -199,12 +219,13 @@ internal sealed class SecureChannel : IDisposable
         var keyIndex = peer.Handshake.FindKey(frame);
         if (keyIndex < 0)
         {
-            // A peer that restarted with a different key receives only data meant for its previous incarnation. Greet
-            // it, so that it can detect the key mismatch.
+            // The peer may have restarted with a different key. This node still has the old session, so it would send
+            // only data for the peer's previous incarnation. Greet the peer, so that it can detect the key mismatch.
             if (peer.Session is not null) Greet(peer);
             return FrameFault.Forged;
         }
 
+        // The packet proves that the peer of the current session holds this key, so it is safe to send with that key.
         if (peer.Session is { } session && peer.IsCurrentSession(FrameHeader.Session(frame)))
         {
             session.HasProvedKey[keyIndex] = true;
@@ -213,6 +234,7 @@ internal sealed class SecureChannel : IDisposable
 
         if (header.Kind == FrameKind.Answer) return HandleAnswer(peer, header, frame, keyIndex);
 
+        // The packet is a greeting. Answer its challenge, which is in the "bound" field, within the rate limit.
         if (peer.TryStartAnswer())
         {
             Span<byte> answer = stackalloc byte[Handshake.FrameLength];
@@ -220,6 +242,7 @@ internal sealed class SecureChannel : IDisposable
             _transmit(peer.Node, network: null, answer);
         }
 
+        // If this node has no session with the greeting's incarnation yet, it needs an answer to its own challenge.
         if (!peer.IsCurrentSession(FrameHeader.Session(frame))) Greet(peer);
         return FrameFault.None;
     }
@@ -231,10 +254,11 @@ internal sealed class SecureChannel : IDisposable
         if (peer.IsCurrentSession(FrameHeader.Session(frame))) return FrameFault.None;
         Counters.Sessions++;
 
-        // In a handshake packet, the counter holds the flags of the features that the peer supports.
+        // In a handshake packet, the counter field holds the flags of the features that the peer supports.
         var kind = (header.Counter & Handshake.SupportsDigests) != 0 ? FrameKind.DigestData : FrameKind.Data;
         peer.SupportsBundles = (header.Counter & Handshake.SupportsBundles) != 0;
         var hasNewOwnId = peer.Establish(FrameHeader.Session(frame), keyIndex, kind);
+        // Establish may have replaced this node's session id. The peer learns the new one from a greeting.
         if (hasNewOwnId) Greet(peer);
         return FrameFault.None;
     }
@@ -264,7 +288,9 @@ internal sealed class SecureChannel : IDisposable
         var count = plain[1];
         if (count is 0 or > Reassembly.MaxChunks || index >= count) return FrameFault.Undecodable;
         var chunk = plain[ChunkHeader..length];
-        if (chunk.Length > MaxChunk || (index < count - 1 && chunk.Length != MaxChunk)) return FrameFault.Undecodable;
+        var isLastChunk = index == count - 1;
+        var hasValidLength = isLastChunk ? chunk.Length <= MaxChunk : chunk.Length == MaxChunk;
+        if (!hasValidLength) return FrameFault.Undecodable;
         var number = BinaryPrimitives.ReadUInt32LittleEndian(plain[MessageNumberAt..]);
         message = count == 1
             ? _decrypted.AsMemory(ChunkHeader, chunk.Length)
@@ -272,6 +298,7 @@ internal sealed class SecureChannel : IDisposable
         return FrameFault.None;
     }
 
+    /// <summary>Splits a message into chunks, encrypts each into a packet, and transmits them together.</summary>
     private void Send(Peer peer, PeerSession session, ReadOnlySpan<byte> message, int? network)
     {
         var chunkCount = Math.Max(1, (message.Length + MaxChunk - 1) / MaxChunk);

@@ -10,6 +10,12 @@ namespace Ocf.Real;
 /// Carries messages between nodes over UDP on IPv4 or IPv6 (paper 4.2.2). Every datagram is encrypted and
 /// authenticated. There is deliberately no unencrypted mode, because an attacker or a hurried operator could enable it.
 /// </summary>
+/// <remarks>
+/// An outsider is a peer that is not in the configuration: a learner or a removed node. A stranger is a node that this
+/// one does not know at all, but whose greeting proves that it holds the cluster key. A retired key is an old cluster
+/// key that a removed node may still use. The link is the component that delivers messages reliably, with
+/// <see cref="Data"/> and <see cref="Acknowledge"/> messages. A turn is one iteration of the node's event loop.
+/// </remarks>
 internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
 {
     /// <summary>
@@ -30,16 +36,28 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
 
     private readonly object _gate = new();
     private readonly SecureChannel _channel;
+
+    // The separate channels to removed nodes that have only a retired key.
     private readonly RetiredChannels _retired;
+
+    // Delays the link's acknowledgements briefly, so that only the latest one is sent.
     private readonly HeldAcknowledgements _acknowledgements;
+
+    // Combines the short messages of one turn into one packet for each peer.
     private readonly MessageBundles _bundles;
     private readonly WireWriter _writer = new();
     private readonly Codec _codec;
     private readonly Action<NodeId, Message> _deliver;
     private readonly NetworkPaths _paths;
     private NodeSet _recentSenders;
+
+    // The version of the last list of outsiders that was applied.
     private long _outsidersVersion;
+
+    // The nodes of the configuration, without the outsiders.
     private NodeSet _configured;
+
+    // Whether a stranger becomes an outsider when it greets this node.
     private bool _acceptsStrangers;
     private bool _isClosed;
 
@@ -68,6 +86,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     /// <summary>Statistics for display only, because they may change while they are being read.</summary>
     public NetworkCounters Counters => _channel.Counters;
 
+    /// <summary>The protocol level at which outgoing messages are encoded.</summary>
     public int Level
     {
         set
@@ -95,6 +114,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     /// <param name="poller">The poller whose thread reads the sockets.</param>
     public void Start(Poller poller)
     {
+        // One callback reads all sockets, so it is registered only with the first.
         poller.WatchPriority(_paths.Sockets[0].Socket.SafeHandle, Receive);
         foreach (var socket in _paths.Sockets[1..]) poller.AddPrioritySocket(socket.Socket.SafeHandle);
         lock (_gate) _channel.GreetAll();
@@ -130,6 +150,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
             if (_isClosed) return;
             var now = NowMs;
             _acknowledgements.ReleaseDue(now);
+            // A peer that gets a bundle now gets its acknowledgement early, because that costs no further packet.
             _acknowledgements.ReleaseTo(_bundles.Peers);
             _bundles.FlushAll();
             _paths.Flush();
@@ -260,21 +281,27 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
         Invariant.That(_writer.Length <= WireWriter.MaxLength);
         foreach (var node in to)
         {
+            // This does nothing unless the node is known to use a retired key.
             _retired.Send(node, message, _writer.Written);
             if (_channel.SupportsBundles(node) && _bundles.TryAdd(node, message, _writer.Written)) continue;
+            // A NetworkBeat tests one network, and travels only on that. Any other message travels on all networks.
             _channel.Send(node, _writer.Written, (message as NetworkBeat)?.Network);
         }
     }
 
+    /// <summary>Reads the socket's ICMP "port unreachable" errors, and raises <see cref="ClosedPortFound"/>.</summary>
     private void ReportClosed(NodeSocket socket)
     {
         var to = new SocketAddress(socket.LocalEndPoint.AddressFamily);
         var closed = NodeSet.Empty;
         // Limit the work, because anyone can forge these errors. The poller reports the socket again if more remain.
-        for (var errorCount = 0; errorCount < MaxMessagesPerTurn
-            && ClosedPorts.TryDequeueError(socket.Socket, to); errorCount++)
-            if (_paths.RecordClosedPort(to) is { } node)
-                closed += node;
+        for (var errorCount = 0; errorCount < MaxMessagesPerTurn; errorCount++)
+        {
+            // This fills in the address to which the refused packet was sent.
+            if (!ClosedPorts.TryDequeueError(socket.Socket, to)) break;
+            if (_paths.RecordClosedPort(to) is { } node) closed += node;
+        }
+
         foreach (var node in closed) ClosedPortFound?.Invoke(node);
     }
 
@@ -311,6 +338,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     {
         var batch = socket.ReceiveBatch;
         var datagram = batch.GetReceived(index, out var control);
+        // If the kernel has merged several packets into this buffer, its control data give the length of each.
         var length = PacketTrain.PacketLength(control) ?? datagram.Length;
         if (_acceptsStrangers
             && _channel.FindUnknownSender(datagram[..Math.Min(length, datagram.Length)]) is { } stranger)
@@ -350,6 +378,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     private void Deliver(SecureChannel channel, NodeId sender, ReadOnlySpan<byte> bytes)
     {
         if (_codec.DecodeMessage(bytes) is not { } message) channel.Refuse(FrameFault.Undecodable, sender);
+        // A message under a retired key is delivered only if it is of a kind that a removed node may still send.
         else if (channel == _channel || RetiredKeyMessageFilter.MayReceive(message)) _deliver(sender, message);
     }
 }

@@ -82,8 +82,8 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
     }
 
     /// <summary>
-    /// Restores the cluster file and the store. The store is written last and in one batch, so an interrupted restore
-    /// can be repeated.
+    /// Restores the cluster file and the store. A different cluster file that exists is kept with the suffix
+    /// <c>.before-restore</c>. The store is written last and in one batch, so an interrupted restore can be repeated.
     /// </summary>
     /// <returns>False if the directory has a store, and nothing was changed.</returns>
     public bool TryRestore(
@@ -94,9 +94,11 @@ internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> 
         if (store.Records.Length > 0) return false;
 
         DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(configPath)) ?? "/");
+        // If there is no cluster file, create it from the backup, so that the comparison below finds nothing to keep.
         if (!File.Exists(configPath)) DurableFile.Create(configPath, ClusterFile);
         var previous = File.ReadAllBytes(configPath);
         if (!previous.SequenceEqual(ClusterFile)) DurableFile.Replace(configPath + ".before-restore", previous);
+        // Install the backup's cluster file as a revision by the author "restore": first the file, then its record.
         var text = new ConfigurationChange(Date, "restore", ClusterFile).ToString();
         var restored = new NextConfiguration(ClusterFile, new AgreedText(restoration.Revision, text));
         var files = new ConfigurationFiles(configPath, data.Location);

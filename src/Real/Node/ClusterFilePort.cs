@@ -11,6 +11,13 @@ namespace Ocf.Real;
 /// Performs the parts of a configuration change that need the real machine: parsing and writing cluster files, loading
 /// keys, resolving host names and binding sockets. The work runs off the node's thread.
 /// </summary>
+/// <remarks>
+/// A component drives a change by a sequence of calls. <see cref="ParseFile"/> parses a proposed file, and
+/// <see cref="TryFile"/> and <see cref="InspectChange"/> check it. Once the members have agreed on it as a revision,
+/// each node handles <see cref="ParseRevision"/>, then <see cref="PrepareRevision"/>, which loads the keys and tries
+/// the addresses, and then <see cref="InstallRevision"/>. A "live" revision is applied to the running node, and any
+/// other ends the incarnation, so that the next one starts with it.
+/// </remarks>
 /// <param name="parseFile">Parses a cluster file, given its bytes and the name to use for it in remarks.</param>
 /// <param name="start">The cluster file with which this incarnation started, and its parsed settings.</param>
 internal sealed class ClusterFilePort(
@@ -34,7 +41,11 @@ internal sealed class ClusterFilePort(
 
     // Caches the last file parsed, because a node usually applies a file right after checking it.
     private ParsedClusterFile? _lastParsed;
+
+    // The key that the last PrepareRevision has loaded, for the InstallRevision that follows; null before the first.
     private ClusterKey? _preparedKey;
+
+    // The configuration and the settings that were parsed from the running cluster file.
     private ClusterConfiguration _installed = node.Configuration;
     private NodeSettings _settings = start.Settings;
 
@@ -46,6 +57,8 @@ internal sealed class ClusterFilePort(
 
     // The state of the cluster file that was last reported to the node.
     private FileState? _reportedState;
+
+    // Set when the incarnation ends. From then on the serial queue changes nothing.
     private bool _isStopped;
 
     /// <summary>
@@ -73,13 +86,19 @@ internal sealed class ClusterFilePort(
     public ClusterConfiguration Cluster => _installed;
 
     /// <summary>
-    /// The configuration to report to clients. After a failed revision this has the new number with the old file, which
-    /// is how released command lines recognise the failure.
+    /// The configuration to report to clients. If a later revision could not be applied, this has that revision's
+    /// number, an empty text and the old file. The command lines of earlier releases recognise the failure by that.
     /// </summary>
     public NextConfiguration ReportedConfiguration =>
         _failedRevision > Running.Agreed.Number
             ? Running with { Agreed = new AgreedText(_failedRevision, Text: "") }
             : Running;
+
+    /// <summary>
+    /// Whether the node runs a file that was edited by hand after its last revision. Only then does the running
+    /// revision record the votes from before the edit.
+    /// </summary>
+    private bool IsRunningEditedFile => Running.Agreed.VotesBeforeEdit != 0;
 
     /// <summary>Handles a component's call in the background, and posts the reply to the node's thread.</summary>
     public void Ask(int component, ConfigurationCall call) => _ = Task.Run(async () =>
@@ -143,8 +162,10 @@ internal sealed class ClusterFilePort(
         }
     }
 
+    /// <summary>Commits a revision to the data directory, and then exports it to the cluster file.</summary>
     private void Write(NextConfiguration next)
     {
+        // If the disk is nearly full, this frees reserved space for the duration of the writes.
         using var loan = node.Reserve.LendForConfigurationFiles();
         var wasCommitted = files.IsCommitted(next);
         if (!wasCommitted)
@@ -154,8 +175,7 @@ internal sealed class ClusterFilePort(
             if (files.SaveIfForked(number, next.File) is { } saved)
                 log.Warning(
                     "config", $"change {number} may lack changes that only this node had; its file is in {saved}");
-            var wasEditedByHand = Running.Agreed.VotesBeforeEdit != 0;
-            files.Commit(next.Agreed, edited: wasEditedByHand ? Running.File : null);
+            files.Commit(next.Agreed, edited: IsRunningEditedFile ? Running.File : null);
         }
 
         _exporter.Export(next, Running.File, keepsEdit: wasCommitted);
@@ -238,9 +258,11 @@ internal sealed class ClusterFilePort(
         return CreateParseReply(id, change, change.ToString(), settings);
     }
 
+    /// <summary>Returns the replicated revisions that <see cref="RecordHistory"/> has not recorded yet.</summary>
     private AgreedText[] ReadUnrecordedHistory(Stack stack) =>
         stack.Components.OfType<ConfigurationChanges>().FirstOrDefault()?.HistoryAfter(_lastRecordedRevision) ?? [];
 
+    /// <summary>Parses a proposed file. A new host name in it that does not resolve is an error.</summary>
     private async Task<FileParsed> ParseAsync(ParseFile call)
     {
         var file = call.Content.Bytes.ToArray();
@@ -279,6 +301,7 @@ internal sealed class ClusterFilePort(
         var names = NewNamesOf(file.Cluster);
         var trial = new MachineCheck(node, hosts);
         await hosts.LookUpAsync(names).ConfigureAwait(false);
+        // Problems with agents and databases do not reject the file. The first is added to the reply's warning (Doubt).
         var objection = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false);
         objection ??= await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, IsActiveAsync)
             .ConfigureAwait(false);
@@ -289,7 +312,8 @@ internal sealed class ClusterFilePort(
             return trial.Run(call.Id, key, _installed, file.Cluster, names);
         }).ConfigureAwait(false);
         if (trialResult is null || objection is null) return trialResult;
-        return trialResult with { Doubt = trialResult.Doubt == "" ? objection : $"{objection}; {trialResult.Doubt}" };
+        var warning = trialResult.Doubt == "" ? objection : $"{objection}; {trialResult.Doubt}";
+        return trialResult with { Doubt = warning };
     }
 
     /// <summary>
@@ -312,6 +336,7 @@ internal sealed class ClusterFilePort(
         return null;
     }
 
+    /// <summary>Imports the retired keys: old cluster keys that removed nodes may still use.</summary>
     private Dictionary<NodeId, ClusterKey> RetiredKeysOf(ReachOutsiders call)
     {
         Dictionary<NodeId, ClusterKey> keys = [];
@@ -333,14 +358,16 @@ internal sealed class ClusterFilePort(
 
     private Task<bool> IsActiveAsync(Resource resource) => node.AskAsync(stack =>
     {
-        if (node.Configuration.FindResource(resource.Id) is not (>= 0 and var index)) return false;
+        var index = node.Configuration.FindResource(resource.Id);
+        if (index < 0) return false;
         var state = stack.Of<IInstantiation>().StateOf(index);
         return state.IsRunning() || state.IsChanging();
     });
 
     /// <summary>
-    /// Loads the keys that a cluster file names. If the key file names are unchanged, their directory is not essential:
-    /// the node keeps its current keys if the read hangs, and for a committed revision also if the read fails.
+    /// Loads the keys that a cluster file names. If their file names are unchanged, the node already has the keys in
+    /// memory, and falls back on those if the read hangs. For a committed revision, which the node has to apply, it
+    /// also falls back if the read fails. For a mere proposal, a failed read throws.
     /// </summary>
     private ClusterKey LoadKey(ParsedClusterFile file, bool isCommitted)
     {
@@ -385,7 +412,7 @@ internal sealed class ClusterFilePort(
     /// </summary>
     private void RecordRunningFile()
     {
-        if (Running.Agreed.VotesBeforeEdit == 0) files.Earlier.Add(Running.File);
+        if (!IsRunningEditedFile) files.Earlier.Add(Running.File);
     }
 
     /// <summary>
@@ -407,8 +434,9 @@ internal sealed class ClusterFilePort(
     private async Task<ChangeInspected> InspectAsync(InspectChange call)
     {
         var inspected = await node.Parameters.InspectAsync(call).ConfigureAwait(false);
-        if (call.Key is not { } key) return inspected;
-        var withoutKey = await node.Network.FindWithoutKeyAsync(isPrevious: key > 0).ConfigureAwait(false);
+        // The call may name a key that the peers must prove to have: 0 is the current key, and 1 the former one.
+        if (call.Key is not { } keyIndex) return inspected;
+        var withoutKey = await node.Network.FindWithoutKeyAsync(isPrevious: keyIndex > 0).ConfigureAwait(false);
         return inspected with { WithoutKey = withoutKey };
     }
 
@@ -423,25 +451,17 @@ internal sealed class ClusterFilePort(
             case KeepEvidence evidence:
                 Persist(evidence);
                 if (!evidence.DropsRevision) return new EvidenceKept(call.Id);
+                // The node has dropped its revision, so it restarts with the same file as one without a revision.
                 _isStopped = true;
                 RestartRequested?.Invoke(new NextConfiguration(Running.File, AgreedText.None));
                 return null;
             case PrepareRevision { File: ParsedClusterFile file } prepare:
-                var key = prepare.IsLive
-                    ? LoadKey(file, isCommitted: true)
-                    : options.LoadSharedKey(file.Settings, file.Cluster);
-                hosts.InheritAddresses(_installed, file.Cluster);
-                var endPoints = hosts.EndPointsOf(file.Cluster, node.Self);
-                // Only test the bind and close the socket: the revision may wait a long time, and another may need the
-                // address.
-                if (prepare.IsLive) node.Network.PrepareFor(endPoints)?.Dispose();
-                _preparedKey = key;
-                var keepsKey = prepare.IsLive && node.Network.PrepareFor(key);
-                return new RevisionPrepared(call.Id, KeepsKey: keepsKey);
+                return PrepareKeysAndAddresses(prepare, file);
             case InstallRevision { File: ParsedClusterFile file, IsLive: true } install:
                 Install(file, install.Next, install.MayWriteLater);
                 return new RevisionInstalled(call.Id);
             case InstallRevision { File: ParsedClusterFile file } restart:
+                // The revision is not live. The next incarnation persists it, or falls back on the running file.
                 using (node.Reserve.LendForConfigurationFiles())
                 {
                     hosts.Save(restart.Next);
@@ -456,6 +476,25 @@ internal sealed class ClusterFilePort(
         }
     }
 
+    /// <summary>Loads the keys of a revision and tests its addresses, in preparation for installing it.</summary>
+    private RevisionPrepared PrepareKeysAndAddresses(PrepareRevision call, ParsedClusterFile file)
+    {
+        var key = call.IsLive ? LoadKey(file, isCommitted: true) : options.LoadSharedKey(file.Settings, file.Cluster);
+        hosts.InheritAddresses(_installed, file.Cluster);
+        var endPoints = hosts.EndPointsOf(file.Cluster, node.Self);
+        // Only test that the new addresses can be bound, and close the sockets again. The revision may wait a long time
+        // to be installed, and another revision may need the same address meanwhile.
+        if (call.IsLive) node.Network.PrepareFor(endPoints)?.Dispose();
+        _preparedKey = key;
+        // From now on the network sends with the key that stays valid. The result is false if no current key does.
+        var keepsKey = call.IsLive && node.Network.PrepareFor(key);
+        return new RevisionPrepared(call.Id, KeepsKey: keepsKey);
+    }
+
+    /// <summary>
+    /// Stores the evidence beside the cluster file: the cluster and generation to which that file belongs. If the call
+    /// asks for it, the committed revision is forgotten first, and a copy of its file is saved.
+    /// </summary>
     private void Persist(KeepEvidence call)
     {
         using var loan = node.Reserve.LendForConfigurationFiles();
@@ -464,6 +503,7 @@ internal sealed class ClusterFilePort(
         if (copy is not null) log.Notice("config", $"that file is in {copy}");
     }
 
+    /// <summary>Runs one step of a key rotation. A deletion is given the key files that are still in use.</summary>
     private KeyResult RunKeyStep(KeyStep step)
     {
         string[] keyFilesInUse =
@@ -518,6 +558,7 @@ internal sealed class ClusterFilePort(
         };
     }
 
+    /// <summary>Returns the host names that the next configuration has, and the installed one does not.</summary>
     private string[] NewNamesOf(ClusterConfiguration next)
     {
         var now = _installed;
@@ -551,6 +592,7 @@ internal sealed class ClusterFilePort(
         return true;
     }
 
+    /// <summary>A parsed file that also carries its bytes and settings, which only this class needs.</summary>
     private sealed record ParsedClusterFile(
         byte[] Bytes, string Text, ClusterConfiguration Cluster, NodeSettings Settings)
         : ParsedFile(new Payload(Bytes), Text, Cluster);

@@ -9,18 +9,21 @@ namespace Ocf.Real;
 /// as the two match, the node passes that revision on to nodes that were away.
 /// </summary>
 /// <remarks>
-/// The data directory is authoritative, and the cluster file is an export. A copy of the revision is kept next to the
-/// cluster file. Without that copy, losing the data directory would make the file look edited by hand, and no peer
-/// would follow it.
+/// A revision is stored in two steps. To "commit" it here means to write it to the data directory, which is
+/// authoritative. To "export" it means to replace the cluster file with its content. The export also keeps a copy of
+/// the revision next to the cluster file. Without that copy, losing the data directory would make the file look edited
+/// by hand, and no peer would follow it.
 /// </remarks>
 internal sealed class ConfigurationFiles(string clusterFile, string dataDirectory)
 {
+    // Holds the last committed revision: its number, a space, and its text, which is the packed cluster file.
     private readonly string _agreedPath = Path.Combine(dataDirectory, "agreed-configuration");
 
     // Exists while the cluster file still has to be replaced, and holds that file's outdated content.
     private readonly string _outdatedPath = Path.Combine(dataDirectory, "outdated-configuration");
     private readonly RevisionFile _revisionCopy = new(clusterFile);
 
+    /// <summary>Recognises the cluster files that the cluster has run before, if one of them is put back.</summary>
     public EarlierFiles Earlier { get; } = new(dataDirectory);
 
     /// <summary>The revision that this node applied last; null before the first.</summary>
@@ -47,6 +50,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         var stored = File.Exists(_agreedPath) ? ReadAgreed() : AgreedText.None;
         if (HasContent(stored, content)) return stored;
+        // The copy beside the cluster file counts too, unless it is older than the data directory's revision.
         if (TryParse(_revisionCopy.Revision) is { } copy && copy.Number >= stored.Number && HasContent(copy, content))
             return copy;
         return stored with { Text = "" };
@@ -60,9 +64,14 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     {
         if (Committed is not { } committed) return null;
         if (IsMarkedOutdated(content)) return committed with { Fallback = content.ToArray() };
-        // If a rollback was interrupted between its writes, the file has an earlier revision's content but is newer.
-        if (FindRevision(content).Text != "") return null;
-        return Earlier.Contains(content) || EarlierFiles.AreEquivalent(content, committed.File) ? committed : null;
+        // Content that matches a stored revision is current, even if it is also one of the earlier files. A rollback
+        // that was interrupted between its writes leaves such a file: a newer revision with an earlier one's content.
+        var matchesStoredRevision = FindRevision(content).Text != "";
+        if (matchesStoredRevision) return null;
+        // Replace an earlier file that was put back, or one that differs only in comments and empty lines. Any other
+        // content is an edit by hand, which the node runs.
+        var isOutdated = Earlier.Contains(content) || EarlierFiles.AreEquivalent(content, committed.File);
+        return isOutdated ? committed : null;
     }
 
     /// <summary>Compares the cluster file with the content that the node runs.</summary>
@@ -73,6 +82,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
             if (new FileInfo(ResolvePath(clusterFile)).Length > ConfigurationChange.MaxFile)
                 return FileState.Unreadable;
             var content = File.ReadAllBytes(clusterFile);
+            // Content that is marked as outdated only awaits its export, so it is not reported as a difference.
             if (EarlierFiles.AreEquivalent(content, running) || IsMarkedOutdated(content)) return FileState.Same;
             return Earlier.Contains(content) ? FileState.Outdated : FileState.Edited;
         }
@@ -84,6 +94,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
 
     /// <summary>Returns whether the given revision is the one stored in the data directory.</summary>
     public bool IsCommitted(NextConfiguration revision) =>
+        // IsNew is not stored, so it is left out of the comparison.
         File.Exists(_agreedPath) && TryRead(_agreedPath) == revision.Agreed with { IsNew = false };
 
     /// <summary>Whether something else has changed the cluster file since an export has failed.</summary>
@@ -93,16 +104,17 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         && !IsMarkedOutdated(File.ReadAllBytes(clusterFile));
 
     /// <summary>
-    /// Returns whether the revision has been exported to the cluster file. A later edit is kept, and is reported as
-    /// drift.
+    /// Returns whether the revision has been exported to the cluster file. A file that was edited by hand after the
+    /// export still counts as exported, so that the edit is kept and reported instead of being overwritten.
     /// </summary>
     public bool IsExported(NextConfiguration revision) =>
         !File.Exists(_outdatedPath) && Compare(revision.File) is FileState.Same or FileState.Edited;
 
     /// <summary>
-    /// Saves a copy of the last committed cluster file if the given revision may not descend from it: its number is not
-    /// higher, or a takeover or recovery has skipped many numbers. The cluster may then have continued without this
-    /// node's changes, which no history would contain.
+    /// Saves a copy of the last committed cluster file if the next revision, with this <paramref name="number"/> and
+    /// <paramref name="content"/>, may not descend from it. That is so if the number is not higher, or if it is much
+    /// higher, because a takeover or a recovery skips many numbers. The cluster may then have continued without the
+    /// changes in this node's file, and the copy is the only place where they survive.
     /// </summary>
     /// <returns>The path of the copy; null if none is needed.</returns>
     public string? SaveIfForked(ulong number, byte[] content)
@@ -148,8 +160,8 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     public string? Export(NextConfiguration revision)
     {
         var target = ResolvePath(clusterFile);
-        // Read the old content first. If only the directory sync fails, the file shows the new content, but a crash can
-        // bring the old content back.
+        // Read the old content before the write. If the write fails only in its final directory sync, the file already
+        // shows the new content, but a crash can bring the old one back. So the old content is what must be marked.
         var previous = File.Exists(target) ? File.ReadAllBytes(target) : [];
         try
         {

@@ -36,10 +36,15 @@ internal sealed class NodeIncarnation(
     private static readonly TimeSpan SecretCheckInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LastMessagesDelay = TimeSpan.FromMilliseconds(50);
 
+    // Completed by the first event that ends this incarnation.
     // A null result means a restart with the configuration that this incarnation has when it ends.
     private readonly TaskCompletionSource<IncarnationEnd?> _ended =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    // How the node has left the cluster; null unless it has left cleanly.
     private Departing? _departure;
+
+    // If peers have refused this incarnation, the highest incarnation number that they remember; otherwise zero.
     private ulong _refusedUpTo;
 
     /// <summary>How the previous incarnation in this process ended.</summary>
@@ -69,19 +74,21 @@ internal sealed class NodeIncarnation(
         var data =
             DataDirectory.LockUntilExit(options.DataDirectory ?? DataDirectory.DefaultPathOf(configuration.Name, name));
         var files = new ConfigurationFiles(options.ConfigPath, data.Location);
+        // If the file on disk is outdated, end before the node starts, and have the caller run the committed revision.
         if (agreed is null && files.FindReplacementFor(file) is { } replacement)
             return new IncarnationEnd(Code: 0, replacement);
         var key = options.LoadKey(settings, configuration);
         configuration = configuration with { Agreed = agreed ?? RevisionOf(file, files) };
+        // Mark the fence devices that cut only storage, as their agents declare now or have declared before.
         var unfencing = new UnfencingAgents(data.Location);
         using (var devices = new FenceBench(configuration, options.FenceAgentFolder))
             configuration = await devices.ScopeAsync(unfencing.Read()).ConfigureAwait(false);
         using var log = new NodeLog(logStream, options.LogFormat, name);
         var events = new NodeEvents(configuration, log);
         var hosts = new HostNames(data.Location);
-        if (!await wait.WaitUntilAsync(() => AddressWait.WhyAbsentAsync(hosts, configuration, self))
-            .ConfigureAwait(false))
-            return default;
+        var addressWait = wait.WaitUntilAsync(() => AddressWait.WhyAbsentAsync(hosts, configuration, self));
+        var hasAddress = await addressWait.ConfigureAwait(false);
+        if (!hasAddress) return default;
         var nodeOptions =
             CreateNodeOptions(name, data, hosts.EndPointsOf(configuration, self), key) with { Hosts = hosts };
         using var node = new RealNode(configuration, self, nodeOptions, events);
@@ -101,25 +108,34 @@ internal sealed class NodeIncarnation(
         {
             if (control.ApplyAccess(CreateAccessRules(access, log)) is { } why) log.Error("config", why);
         };
+        // A revision from the previous incarnation may not be on disk yet. An empty text means that this file is none.
         if (agreed is { Text: not "" })
         {
             port.Persist(new NextConfiguration(file, agreed), PreviousEnd.IsUnwritten);
             events.ExpectDifferences();
         }
 
-        node.Start();
-        _ = port.FollowHostNamesAsync();
-        _ = Task.Run(port.WatchFileAsync);
-        signals.SetHandler(count => OnStopSignal(count, log, node));
-        var ownAddresses = string.Join(" and ", configuration.Nodes[self.Index].Addresses);
-        log.Notice("start", $"node {name} of cluster {configuration.Name} at {ownAddresses}, data in {data.Location}");
-        SystemdNotifier.NotifyReady($"node {name} of cluster {configuration.Name}");
-        ReportFaults(node, log);
+        StartNode(node, port, configuration, data, log);
         var incarnationEnd = await _ended.Task.ConfigureAwait(false);
         signals.SetHandler(handler: null);
         var end = await StopFilesAsync(incarnationEnd, port, log).ConfigureAwait(false);
         if (_departure is { } departure) await FinishLeavingAsync(departure, node, control).ConfigureAwait(false);
         return end with { AwaitedReserve = _departure is { AwaitsSpace: true } ? node.Reserve : null };
+    }
+
+    /// <summary>Starts the node and its background checks, and reports to the log and systemd that it runs.</summary>
+    private void StartNode(
+        RealNode node, ClusterFilePort port, ClusterConfiguration configuration, DataDirectory data, NodeLog log)
+    {
+        node.Start();
+        _ = port.FollowHostNamesAsync();
+        _ = Task.Run(port.WatchFileAsync);
+        signals.SetHandler(count => OnStopSignal(count, log, node));
+        var name = configuration.NameOf(node.Self);
+        var ownAddresses = string.Join(" and ", configuration.Nodes[node.Self.Index].Addresses);
+        log.Notice("start", $"node {name} of cluster {configuration.Name} at {ownAddresses}, data in {data.Location}");
+        SystemdNotifier.NotifyReady($"node {name} of cluster {configuration.Name}");
+        ReportFaults(node, log);
     }
 
     /// <summary>
@@ -133,13 +149,14 @@ internal sealed class NodeIncarnation(
         if (stopped.IsCompleted)
             return end ?? new IncarnationEnd(Code: 0, port.Running, _refusedUpTo) { IsUnwritten = port.IsUnwritten };
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
+        // Keep the exit code if the process was to end anyway.
         if (end is { Next: null } exit) return exit;
         return new IncarnationEnd(NodeExitCode.Store, Next: null);
     }
 
     /// <summary>
     /// Returns the revision that the file comes from. For a file that was edited by hand after a revision, the result
-    /// also records the votes of that revision.
+    /// has that revision's number, an empty text, and a hash of the votes that the revision had before the edit.
     /// </summary>
     private AgreedText RevisionOf(byte[] file, ConfigurationFiles files)
     {
@@ -193,7 +210,7 @@ internal sealed class NodeIncarnation(
             if (reason is UnfencingLearned learned) UnfencingAgents.Learn(learned.Agent);
             _ended.TrySetResult(null);
         };
-        // A file that is no revision has no author, and its time is that of its last edit.
+        // A file that was written by hand has no revision header. Its author is unknown, and its time is its last edit.
         var editedAt = new DateTimeOffset(File.GetLastWriteTimeUtc(options.ConfigPath)).ToUnixTimeSeconds();
         node.LastChange = revision => ConfigurationChange.ParseHeader(revision.Text) is var (at, by)
             ? (at.ToUnixTimeSeconds(), by)
@@ -268,6 +285,7 @@ internal sealed class NodeIncarnation(
 
     private static async Task FinishLeavingAsync(Departing departure, RealNode node, ControlServer control)
     {
+        // If nothing runs here any more, the next incarnation must not inherit what this one knew about resources.
         if (departure.EndsBoot) node.ForgetBoot();
 
         // Give the node's last messages a moment to reach the network.
@@ -294,7 +312,8 @@ internal sealed class NodeIncarnation(
     {
         log.Notice("stop", "asked to stop: moving managed resources away and leaving the cluster");
         SystemdNotifier.NotifyStopping();
-        // No client can veto a forced leave. Posted as a client's request, it never overtakes an earlier lock release.
+        // No client can veto a forced leave. It is queued like a client's request, so that it cannot overtake a request
+        // that a client has sent earlier, such as the release of a lock.
         var leave = new OperatorCommand(OperatorAction.Leave, node.Self, Resource: 0);
         node.Pump.PostClientRequest(leave with { IsForced = true, Patience = options.StopTimeout });
         _ = Task.Delay(options.StopTimeout).ContinueWith(

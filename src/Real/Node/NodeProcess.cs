@@ -55,18 +55,24 @@ public static class NodeProcess
         NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream log, NodeLog startupLog,
         StopSignals signals, PriorityGuard? guard)
     {
+        // The cluster file for the next incarnation, and its revision. The revision is null at first, so that the first
+        // incarnation determines it from the data directory.
         var file = ReadFile(options.ConfigPath);
+        var agreed = default(AgreedText);
+        // The file to go back to if no incarnation can start with that one; null if there is none.
+        var fallbackFile = default(byte[]);
+        // How the previous incarnation ended, and whether any incarnation has started its node.
         var end = default(IncarnationEnd);
         var hasRun = false;
-        var agreed = default(AgreedText);
-        var fallbackFile = default(byte[]);
         while (true)
         {
             var settings = read(file, options.ConfigPath);
             LogRemarks(settings.Remarks, startupLog);
             if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
             var incarnation = new NodeIncarnation(options, read, log, signals) { PreviousEnd = end, Guard = guard };
-            // A member whose new address is missing must not wait for it, because its resources are still running.
+            // An incarnation normally waits for an address that the machine does not have yet. A node that has run must
+            // not wait for a changed address, because its resources are still running. It fails at once instead, and
+            // the catch below goes back to the previous file.
             var hasFallback = hasRun && fallbackFile is not null
                 && !HaveSameAddresses(read(fallbackFile, options.ConfigPath), settings);
             var wait = new AddressWait(startupLog, signals.StopRequested) { HasFallback = hasFallback };
@@ -90,6 +96,7 @@ public static class NodeProcess
                     "config", $"this node cannot run change {agreed.Number} of the configuration, and " +
                     $"goes on with the last one: {fault.Message}");
                 file = fallbackFile;
+                // The number with an empty text says that the node knows the revision, but runs a different file.
                 agreed = agreed with { Text = "" };
                 fallbackFile = null;
             }
@@ -106,6 +113,10 @@ public static class NodeProcess
             log.Notice("start", $"memory is not locked, so swapping can get this node fenced: {why}");
     }
 
+    /// <summary>
+    /// Starts the helper process that raises this process's priority when the node's thread is late. Returns null if
+    /// there is no helper program, or it cannot start.
+    /// </summary>
     private static PriorityGuard? StartGuard(NodeLog log)
     {
         try

@@ -22,7 +22,8 @@ internal static class ParameterMask
         var values = parameters.SelectMany(each => GetValuesToMask(each.Key, each.Value))
             .OrderByDescending(each => each.Text.Length).ToList();
         var masked = new StringBuilder();
-        // Values may overlap, so the search goes on within a match.
+        // The end of the text that the masks so far stand for. Values may overlap, so each position is still searched
+        // inside a match: a value that starts there and ends later extends the hidden text, without a second mask.
         var hiddenUntil = 0;
         for (var position = 0; position < message.Length && masked.Length < MaxLength; position++)
         {
@@ -37,22 +38,27 @@ internal static class ParameterMask
     /// <summary>Returns the texts to hide for one parameter, each with the mask that replaces it.</summary>
     private static IEnumerable<Value> GetValuesToMask(string name, string value)
     {
+        // Options that begin with pcmk_ are Pacemaker's settings for a fence device, and not the agent's own.
         var mayBeShown = value is "true" or "false"
             || name.StartsWith("pcmk_", StringComparison.Ordinal)
             || Secrets.IsHarmless(name, value);
         if (mayBeShown) yield break;
         // Normalise the value like the message, which has had its control characters removed.
         value = PlainText.Clean(value).Replace('\t', ' ');
+        // A secret is masked as redacted, and any other value by the name of its parameter, as in $ip. A short value
+        // would match unrelated text, so it is masked only if it is a password.
         foreach (var line in value.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
             if (line.Length >= ResolvedParameters.MinRedactedLength || ParameterName.IsPassword(name))
                 yield return new(line, ParameterName.MayBeSecret(name) ? ParameterName.Redacted : $"${name}");
+        // An agent may also print only a password that is embedded in the value.
         foreach (var secret in Secrets.ExtractPasswords(value)) yield return new(secret, ParameterName.Redacted);
     }
 
+    /// <summary>A text to hide, and the mask that replaces it.</summary>
     private sealed record Value(string Text, string Mask)
     {
         /// <summary>
-        /// Returns whether the value occurs at that position. Only a secret matches inside a word, so the value
+        /// Returns whether the value occurs at that position. Only a long secret matches inside a word, so the value
         /// <c>data</c> does not match in "database".
         /// </summary>
         public bool MatchesAt(string message, int position)

@@ -32,9 +32,13 @@ internal sealed class RunningChild
     private readonly CappedOutput _error;
     private readonly byte[] _input;
     private readonly int _process;
+
+    /// <summary>Sends a signal like <c>kill(2)</c>, where a negative id addresses the whole process group.</summary>
     private readonly Func<int, int, int> _signal;
     private readonly TimeProvider _time;
     private int _inputBytesWritten;
+
+    /// <summary>The timestamp at which <see cref="EnforceDeadline"/> performs its next step.</summary>
     private long _deadline;
     private int _signalsSent;
     private bool _hasTimedOut;
@@ -57,6 +61,7 @@ internal sealed class RunningChild
         if (_input.Length == 0) CloseInput();
     }
 
+    /// <summary>The child's process id, which is also the id of its process group.</summary>
     public int Process => _process;
 
     /// <summary>A pidfd, which becomes readable when the process has exited.</summary>
@@ -88,7 +93,10 @@ internal sealed class RunningChild
         }
 
         var childInput = pipeEnds[0];
+        var parentInput = pipeEnds[1];
+        var parentOutput = pipeEnds[2];
         var childOutput = pipeEnds[3];
+        var parentError = pipeEnds[4];
         var childError = pipeEnds[5];
         // The result is the process id, or a negative error number.
         var process = RetryWhileBusy(() => Spawn.StartDetached(spec.Launch, childInput, childOutput, childError));
@@ -109,9 +117,9 @@ internal sealed class RunningChild
         }
 
         CloseAll([childInput, childOutput, childError]);
-        foreach (var parentEnd in (ReadOnlySpan<int>)[pipeEnds[1], pipeEnds[2], pipeEnds[4]])
+        foreach (var parentEnd in (ReadOnlySpan<int>)[parentInput, parentOutput, parentError])
             _ = Libc.SetFlags(parentEnd, Libc.SetStatusFlags, Libc.NonBlocking);
-        return new RunningChild(spec, signal, time, process, handle, pipeEnds[1], pipeEnds[2], pipeEnds[4]);
+        return new RunningChild(spec, signal, time, process, handle, parentInput, parentOutput, parentError);
     }
 
     /// <summary>
@@ -165,6 +173,7 @@ internal sealed class RunningChild
         _deadline = _time.GetTimestamp() + ToTicks(Grace);
     }
 
+    /// <summary>Writes as much input as the pipe accepts, and closes the pipe when it is done or broken.</summary>
     public void OnWritable()
     {
         var written = Libc.Write(Input, _input.AsSpan(_inputBytesWritten), (nuint)(_input.Length - _inputBytesWritten));
@@ -192,7 +201,7 @@ internal sealed class RunningChild
         var signal = status & 0x7f;
         var endWithoutTimeout = signal != 0 ? ChildEnd.Signalled : ChildEnd.Exited;
         var end = _hasTimedOut ? ChildEnd.TimedOut : endWithoutTimeout;
-        var code = signal != 0 ? signal : status >> 8 & 0xff;
+        var code = signal != 0 ? signal : (status >> 8) & 0xff;
         return CreateResult(end, code);
     }
 

@@ -23,6 +23,7 @@ internal sealed class ControlCommands
     /// </summary>
     private static readonly TimeSpan CoalescingInterval = TimeSpan.FromMilliseconds(5);
 
+    /// <summary>The answer when the node cannot tell the result of a request.</summary>
     private static readonly ControlAnswer UnknownOutcome = new(Previewed.NotKnown, Outcome: OperatorOutcome.Unknown);
 
     private readonly RealNode _node;
@@ -118,17 +119,18 @@ internal sealed class ControlCommands
             return Refuse($"no '{verb}' here, but status, watch, configuration, tell, foresee, {verbs}");
         }
 
-        // In a typed request these values would mean that the field is absent.
+        // The typed request uses an empty node and a zero lifetime for "not given", so it cannot carry these values.
         if (request.Node == "" || request.Lifetime == 0) return Refuse("a node has a name, and a lifetime is not zero");
         var node = request.Node ?? "";
         var id = request.Resource ?? "";
         if (isPreview) return PreviewAsync(new PreviewCommand(kind.Action, node, id));
         var timeout = TimeSpan.FromSeconds(request.Seconds ?? DefaultTimeoutSeconds);
         var lifetime = TimeSpan.FromSeconds(request.Lifetime ?? 0);
-        // Clients of this protocol expect a move to be permanent.
+        // Clients of this protocol expect a move to stay in force even if it cannot happen now, as a forced one does.
         var isForced = request.Force || kind.Action == OperatorAction.Move;
+        // This protocol cannot name an incarnation ("life"), so a leave applies to whichever one is running.
         var order = new OrderGiven(
-            kind.Action, node, id, timeout, !request.NoWait,
+            kind.Action, node, id, timeout, IsToBeCarriedOut: !request.NoWait,
             Lifetime: lifetime, IsForAnyLife: true, IsForced: isForced)
         {
             Caller = caller,
@@ -136,6 +138,7 @@ internal sealed class ControlCommands
         return RunAsync(order);
     }
 
+    /// <summary>Submits an operator's command, and translates its answer.</summary>
     private async Task<ControlAnswer> RunAsync(OrderGiven order)
     {
         var answers = await _node.Clients.CallAsync<OrderAnswered>(order).ConfigureAwait(false);
@@ -143,6 +146,8 @@ internal sealed class ControlCommands
         if (answer.Outcome != OperatorOutcome.Done)
             return new ControlAnswer(answer.Why, Outcome: answer.IsNotFound ? null : answer.Outcome);
         var done = new ControlAnswer(Outcome: answer.Outcome, WasSoAlready: answer.WasSoAlready);
+        // If the client has waited for the command to be carried out, also report what it has failed to achieve (its
+        // shortfall), such as a resource that still runs on a node in standby. A leave is not checked.
         if (!order.IsToBeCarriedOut || order.Action == OperatorAction.Leave) return done;
         var status = await GetStatusAsync().ConfigureAwait(false);
         return done with { Shortfall = status.ShortfallOf(order) };
@@ -159,6 +164,7 @@ internal sealed class ControlCommands
         };
     }
 
+    /// <summary>Answers with the nodes that do not prove that they hold the current key, or the former one.</summary>
     private async Task<ControlAnswer> FindWithoutKeyAsync(bool isPrevious)
     {
         var names = new List<string>();
@@ -187,8 +193,10 @@ internal sealed class ControlCommands
         return await _node.AskAsync(stack =>
         {
             var attributes = stack.Of<IAttributes>().All;
-            var stopped = request.Stopped ?? [];
-            if (stack.Of<IManager>().Foresee(next, attributes, date, stopped) is not { } change) return UnknownOutcome;
+            var groupsToStop = request.Stopped ?? [];
+            var preview = stack.Of<IManager>().Foresee(next, attributes, date, groupsToStop);
+            if (preview is not { } change) return UnknownOutcome;
+            // The steps before the change refer to the current configuration, and those after it to the next one.
             var steps = change.Before.Select(step => PreviewStep.Of(step, _node.Configuration))
                 .Concat(change.After.Select(step => PreviewStep.Of(step, next)));
             return new ControlAnswer(Steps: [.. steps.Select(step => $"{step}")]);

@@ -31,10 +31,11 @@ internal static partial class MetaDataReader
         foreach (var action in MandatoryActions)
             if (!actions.Any(each => GetAttribute(each, "name") == action))
                 faults.Add($"the action {action} is missing");
-        foreach (var duplicates in parameters.GroupBy(each => GetAttribute(each, "name"))
-            .Where(group => group.Count() > 1))
+        var parametersByName = parameters.GroupBy(each => GetAttribute(each, "name"));
+        foreach (var duplicates in parametersByName.Where(group => group.Count() > 1))
             faults.Add(
                 MetaDataSchema.WithLineNumber(duplicates.Last(), $"the parameter {duplicates.Key} is there twice"));
+        // The element <version> is the version of the standard. The attribute of that name, below, is the agent's own.
         var version = root.Element("version")?.Value.Trim() ?? "1.0";
         var versionFault = version.Split('.')[0] == "1"
             ? null
@@ -74,6 +75,7 @@ internal static partial class MetaDataReader
         var type = content is null ? "string" : GetAttribute(content, "type");
         if (!ParameterTypes.Contains(type))
             faults.Add(MetaDataSchema.WithLineNumber(element, $"{name} has the unknown type '{type}'"));
+        // No two resources may have the same values for all parameters of one unique group.
         var group = GetAttribute(element, "unique-group");
         // The older attribute "unique" puts a parameter into a group of its own.
         if (group == "" && IsSet(element, "unique")) group = name;
