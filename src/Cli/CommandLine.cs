@@ -93,6 +93,7 @@ internal static class CommandLine
         // Read the process path now, so that the runtime caches it. After a package update, the kernel would report
         // the path of a deleted file.
         _ = Environment.ProcessPath;
+        // The program also starts itself as the supervisor of a command that runs under a lock.
         if (args is [CommandGuard.StartArgument, ..]) return CommandGuard.Run(args, terminal);
         if (PcsAdvice.Find(args) is { } advice)
         {
@@ -108,9 +109,11 @@ internal static class CommandLine
             tree.Parse(VerbatimArguments.InsertOptionTerminator(tree, PcsSyntaxTranslator.Translate(tree, words)));
         if (parsed.CommandResult.Command is TestbedCommand) throw new TestbedNeeded();
         terminal.WrapLines(PrintsProse(parsed));
+        // Help was requested for something that is no command.
         if (topic is not null && parsed.UnmatchedTokens.Count > 0) return ReportUsageError(parsed, terminal);
         if (parsed.Action is HelpAction && parsed.CommandResult.Command == tree)
         {
+            // The tree above may have only one command, and the overview lists all.
             CommandOverview.Write(BuildTree(terminal), terminal.Output);
             return ExitCode.Success;
         }

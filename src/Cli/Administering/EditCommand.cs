@@ -32,6 +32,7 @@ internal static class EditCommand
             async cluster =>
             {
                 var (fileEdit, subject) = await buildEdit(parsed);
+                // With --may-exist, creating an object that already exists with the same settings is no error.
                 if (MayExistOption.IsGiven(parsed)) fileEdit = new MayExist(fileEdit);
                 var applier = new ConfigurationApplier(cluster, terminal, new ChangeOptions
                 {
@@ -39,8 +40,10 @@ internal static class EditCommand
                     IsDryRun = parsed.GetValue(dryRun),
                     SkipsAgents = skipsAgents is not null && parsed.GetValue(skipsAgents),
                 });
+                // The earlier status shows which failures are not due to this edit, and resolves a name like db-clone.
                 var statusBefore = subject is null || parsed.GetValue(dryRun) ? null : await cluster.StatusAsync();
                 if (subject is not null) subject = statusBefore?.ResolveCloneName(subject) ?? subject;
+                // The change is null after a dry run.
                 var change = await applier.EditAsync(file => ApplyAndPrintNotes(fileEdit, file, terminal));
                 if (change is null || parsed.GetValue(noWait)) return;
                 if (finish is not null) await finish(cluster);

@@ -56,23 +56,15 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         // The affected resources are the changed ones and the parts of the subject.
         var affected = status.Resources.Where(each => changed.Contains(each.Id)
             || (subject is not null && each.IsPartOf(subject) && !HadFailedStopBefore(each, before))).ToList();
+
+        // An orphan is a resource that is no longer configured. If the change has deleted a resource that still runs,
+        // this is the message about it; otherwise it is null.
         var findings = status.ToSnapshot().Findings;
-        // An orphan is a resource that is no longer configured. This is the message for one that the change has left.
         var leftRunning =
             findings.FirstOrDefault(
                 each => each.IsOfKind(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
-        // Any failed stop may be what keeps a deleted resource running.
+        // The failed stop of any resource, affected or not, may be what keeps that orphan running.
         var reportsEveryFailedStop = leftRunning is not null && !CompatibilityMode.AcceptsUnreachedState;
-        var runFailures =
-            from each in affected
-            where each is { IsDisabled: false, IsManaged: true } && !each.RunsOn.Any()
-            from failed in each.Instances.Where(instance => instance.FailCount > 0).Take(1)
-            select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})";
-        var stopFailures =
-            from each in affected
-            from stuck in each.Instances
-            where stuck.State == ResourceState.StopFailed && !CompatibilityMode.AcceptsUnreachedState
-            select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
         var orphanStopFailures =
             from finding in findings
             where finding.IsOfKind(Orphan.StopFailed) && (changed.Contains(finding.Subject) || reportsEveryFailedStop)
@@ -82,20 +74,51 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
             from stuck in each.Instances
             where reportsEveryFailedStop && stuck.State == ResourceState.StopFailed
             select $"{leftRunning}, and '{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
+
+        var runFailures = ListRunFailures(affected);
+        var stopFailures = ListStopFailures(affected);
         string[] failures = [.. runFailures, .. stopFailures, .. orphanStopFailures, .. blockingStopFailures];
-        var alsoStopped = string.Concat(
-            from each in status.Resources.Except(affected)
-            where !each.RunsOn.Any()
-                && before?.Resources.Any(previous => previous.Id == each.Id && previous.RunsOn.Any()) == true
-            select $"; '{each.Id}' has stopped too");
+        var alsoStopped = DescribeNewlyStopped(status.Resources.Except(affected), before);
         if (failures.Length > 0)
             throw new CommandFailure(
                 ExitCode.NotReached, $"the change is in force, but {string.Join("; ", failures)}{alsoStopped}");
+
+        // Nothing has failed, but the result may still fall short of what the change asked for.
         if (leftRunning is not null) return leftRunning;
         if (subject is not null) return status.ShortfallOf(subject) is { } shortfall ? shortfall + alsoStopped : null;
         return (from each in status.Resources
                 where changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any()
                 select $"'{each.Id}' does not run: {each.Obstacle}").FirstOrDefault();
+    }
+
+    /// <summary>Describes each resource that should run, but runs nowhere and has failed on some node.</summary>
+    private static IEnumerable<string> ListRunFailures(IEnumerable<ResourceSummary> resources) =>
+        from each in resources
+        where each is { IsDisabled: false, IsManaged: true } && !each.RunsOn.Any()
+        from failed in each.Instances.Where(instance => instance.FailCount > 0).Take(1)
+        select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})";
+
+    /// <summary>
+    /// Describes each failed stop. Returns none in the compatibility mode in which a command succeeds even if its
+    /// target state was not reached.
+    /// </summary>
+    private static IEnumerable<string> ListStopFailures(IEnumerable<ResourceSummary> resources) =>
+        from each in resources
+        from stuck in each.Instances
+        where stuck.State == ResourceState.StopFailed && !CompatibilityMode.AcceptsUnreachedState
+        select $"'{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
+
+    /// <summary>
+    /// Returns a clause to append to a message for each resource that ran before the change and runs nowhere now. It is
+    /// empty if the earlier status is unknown.
+    /// </summary>
+    private static string DescribeNewlyStopped(IEnumerable<ResourceSummary> resources, ClusterStatus? before)
+    {
+        var stopped = resources.Where(each => !each.RunsOn.Any() && WasRunning(each));
+        return string.Concat(stopped.Select(each => $"; '{each.Id}' has stopped too"));
+
+        bool WasRunning(ResourceSummary resource) => before is not null
+            && before.Resources.Any(previous => previous.Id == resource.Id && previous.RunsOn.Any());
     }
 
     /// <summary>Waits until the cluster has nothing left to do.</summary>
@@ -119,7 +142,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
     /// </summary>
     private static bool HadFailedStopBefore(ResourceSummary now, ClusterStatus? before) =>
         before?.Resources.FirstOrDefault(each => each.Id == now.Id) is { } previous
-            && previous.IsDisabled == now.IsDisabled
+        && previous.IsDisabled == now.IsDisabled
         && previous.Instances.Any(each => each.State == ResourceState.StopFailed);
 
     /// <summary>

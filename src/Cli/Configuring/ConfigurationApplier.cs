@@ -10,6 +10,10 @@ namespace Ocf.Cli;
 /// <summary>
 /// Sends a new cluster file to the cluster in one request, and prints the differences, the objections and the outcome.
 /// </summary>
+/// <remarks>
+/// A resource is "outdated" if the change deletes or redefines it. The outcome <c>Outdated</c> is unrelated: it means
+/// that another change has replaced the revision on which this one was based.
+/// </remarks>
 internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal terminal, ChangeOptions options)
 {
     /// <summary>The warnings printed so far, so that a retried edit does not repeat them.</summary>
@@ -90,8 +94,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         configuration.Fencing.Count > 0 || configuration.Resources.Count > 0;
 
     /// <summary>
-    /// Refuses the change if Pacemaker runs on the cluster. After the change, its libraries would disconnect Pacemaker
-    /// in the middle of whatever it is doing.
+    /// Refuses the change if Pacemaker runs on the cluster. Once the cluster has resources or devices of its own, Ocf's
+    /// libraries would disconnect Pacemaker in the middle of whatever it is doing.
     /// </summary>
     private async Task RefuseIfPacemakerRunsAsync()
     {
@@ -104,6 +108,10 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (!options.IsDryRun) throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
     }
 
+    /// <summary>
+    /// Checks the change, has the operator confirm it if there is a terminal, and sends it. The cluster accepts it only
+    /// on top of <paramref name="expectedRevision"/>.
+    /// </summary>
     private async Task<SubmittedChange> SendAsync(
         ConfigurationRevision running, byte[] file, ClusterFile next, ulong expectedRevision)
     {
@@ -114,6 +122,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (terminal.MayPrompt && !options.IsDryRun)
             await ChangePreview.ConfirmAsync(cluster, file, expectedRevision, options, terminal);
         var difference = new ConfigurationDifference(current.Cluster, next.Cluster);
+        // Note which outdated resources run before the change is sent, so that the report can say what happens to them.
         var status = difference.Outdated.Count == 0 ? null : await cluster.StatusAsync();
         string[] active = status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
         var runningIds = status?.Resources.Where(each => each.RunsOn.Any()).Select(each => each.Id) ?? [];
@@ -171,6 +180,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
 
         AddSection("reloads while it runs", [.. submitted.Active.Except(submitted.Stopped)]);
+        // A renamed resource looks like a deleted one. The map has the new id by the old one.
         var renamed = RenameDetector.FindRenames(current.Cluster.Resources, next.Cluster.Resources);
         var renamedWithoutRestart =
             current.Cluster.Resources

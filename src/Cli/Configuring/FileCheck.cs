@@ -64,6 +64,7 @@ internal static class FileCheck
     private static bool FitsLimits(ClusterFile file, byte[] bytes, string path, Terminal terminal)
     {
         const int longestAuthor = 255;
+        // The size that counts is that of the change as the cluster stores it, which is its text form.
         var packed = new ConfigurationChange(DateTimeOffset.UnixEpoch, new string('x', longestAuthor), bytes);
         var objections =
             ChangeRules.CheckSize(file.Cluster, $"{packed}", ProtocolLevel.Newest, currentResourceCount: 0).ToList();

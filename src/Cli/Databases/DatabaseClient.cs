@@ -12,6 +12,17 @@ namespace Ocf.Cli;
 /// performs the steps. An upgrade also needs a change of the resource's parameters, which this client sends once the
 /// nodes have checked the upgrade. Until then the database keeps serving.
 /// </summary>
+/// <remarks>
+/// A command goes through these steps:
+/// <list type="number">
+/// <item>Get a preview, and have the operator confirm its consequences.</item>
+/// <item>Send the command, which begins a procedure, or finds the one that already pursues this goal.</item>
+/// <item>If the procedure needs other parameters, wait until the nodes have checked it, and then change them.</item>
+/// <item>Poll the status until the procedure is no longer "open", that is, in progress, or until it has failed.</item>
+/// </list>
+/// A "copy" is one node's instance of the database, and a "keeper" is the process that supervises it. A "place" is a
+/// major version of PostgreSQL with the paths of its programs and data.
+/// </remarks>
 internal sealed class DatabaseClient(string? socket, Terminal terminal, CancellationToken stop)
 {
     /// <summary>
@@ -32,6 +43,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     /// <summary>Measures how long the database has had no primary.</summary>
     private readonly Stopwatch _outage = new();
 
+    /// <summary>The two parts of the last progress line: the stage, and the text about the awaited copies.</summary>
     private (string Stage, string Copies) _lastProgress;
 
     public bool WaitsForCompletion { get; init; } = true;
@@ -76,6 +88,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     /// </summary>
     private async Task PrintDryRunAsync(string label, DatabaseOrder command, Previewed preview)
     {
+        // The check is pointless if the command would be refused or change nothing, and cannot run beside a real
+        // procedure that is in progress.
         var canRunCheck = preview is { Objection: "", IsSoAlready: false }
             && (await ReadDatabaseAsync(command.Resource))?.Procedure is not { IsOpen: true, IsCheckOnly: false };
         if (canRunCheck && command.Goal is { Task: not DatabaseTask.Restart })
@@ -95,6 +109,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     {
         if (preview.Objection != "") throw Refusal(label, preview.Objection);
         Previews.Confirm(label, preview.Consequences, terminal);
+        // A real restore is harmful. A single harmless consequence means that this command repeats an earlier one, and
+        // only follows that restore. Say so, because the operator may expect a new restore.
         if (command.Goal?.Task == DatabaseTask.Restore && preview.Consequences is [{ IsHarmful: false } repetition])
             terminal.Error.WriteLine($"{label}: the cluster will {repetition.Text}");
         if (await BeginAsync(label, command) is not { } id)
@@ -114,7 +130,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             return;
         }
 
-        // Undo the failed upgrade. No client has written to the new version, so nothing is lost.
+        // A failed upgrade stays open, because it cannot roll back by itself, so undo it. No client has written to the
+        // new version, so nothing is lost.
         if (procedure.IsOpen && await BeginAsync(label, command with { Goal = new(DatabaseTask.Undo) }) is { } undoId)
             await AwaitProcedureAsync(label, command.Resource, undoId);
         throw new CommandFailure(
@@ -146,6 +163,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         if (preview.Objection != "") throw Refusal(label, preview.Objection);
         var running = (await ReadDatabaseAsync(command.Resource))?.Procedure is { IsOpen: true } shown ? shown : null;
         await BeginAsync(label, command);
+        // Wait briefly until the status no longer shows that procedure as open.
         var database = await ReadUntilAsync(
             command.Resource, each => each.Procedure is not { IsOpen: true } current || current.Id != running?.Id,
             ProgressInterval);
@@ -156,7 +174,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
             return;
         }
 
-        // A partly undone upgrade is cancelled by pointing the resource at the newer version again.
+        // If the undoing of an upgrade was cancelled halfway, the resource's parameters name the old version, while the
+        // data is still that of the newer one. So point the resource at the newer version again.
         if (database?.UndoneInPart is { } upgraded) await UpdateServerPlaceAsync(command.Resource, upgraded);
         var hasPrimary = HasPrimary(await ReadUntilAsync(command.Resource, HasPrimary, OutageTimeout));
         terminal.Output.WriteLine(
@@ -266,7 +285,8 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
                 await new Cluster(LocalNode.ResolveSocketPath(socket)).CallAsync<ClientAnswer>(request, stop);
             switch (answers[0])
             {
-                // A preview as the answer means that the node has not stored the command.
+                // A preview as the answer means that the node has not stored the command. Without an objection, there
+                // is either nothing to do, or a procedure pursues this goal already.
                 case Previewed { Outcome: OperatorOutcome.Done, Objection: "" } answer:
                     return answer.IsSoAlready || command.IsCheckOnly
                         ? null
@@ -291,9 +311,10 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
         string label, string resource, ulong id, Func<ProcedureSummary, bool> isReached)
     {
         using var signals = new EndSignals();
-        // Allow a delay: the node that confirmed the commit informs its resource manager a moment later.
-        for (var sinceSeen = Stopwatch.StartNew(); sinceSeen.Elapsed < ProgressInterval; await Task.Delay(
-            PollInterval, stop))
+        // The status may not show the procedure at once, because the node that confirmed the commit informs its
+        // resource manager a moment later. So give up only after it has been missing for a whole interval.
+        var sinceSeen = Stopwatch.StartNew();
+        for (; sinceSeen.Elapsed < ProgressInterval; await Task.Delay(PollInterval, stop))
         {
             if (signals.Token.IsCancellationRequested) throw Interruption(label, resource);
             var status = await LocalNode.StatusWithFactsAsync(socket, explain: "", stop);
@@ -314,6 +335,7 @@ internal sealed class DatabaseClient(string? socket, Terminal terminal, Cancella
     /// </summary>
     private void CheckOutage(string label, ClusterStatus status, DatabaseSummary database, ProcedureSummary procedure)
     {
+        // In the stages between these two, the procedure itself may have stopped the primary.
         var shouldHavePrimary = procedure.Stage is DatabaseStage.Ready or DatabaseStage.Following;
         if (!HasPrimary(database) && shouldHavePrimary) _outage.Start();
         else _outage.Reset();

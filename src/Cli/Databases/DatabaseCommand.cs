@@ -72,6 +72,7 @@ internal static partial class DatabaseCommand
     {
         if (text == "latest") return DatabaseGoal.Latest;
         var parts = TimestampPattern().Match(text).Groups;
+        // Rewrite the zone as +HH:MM, or as Z for UTC. Missing minutes are padded to 00.
         var zone = parts["hours"].Success ? $"{parts["hours"]}:{parts["minutes"].Value.PadLeft(2, '0')}" : "Z";
         if (parts["clock"].Success
             && DateTimeOffset.TryParse(parts["clock"].Value + zone, CultureInfo.InvariantCulture, out var time)
@@ -102,12 +103,16 @@ internal static partial class DatabaseCommand
             throw new CommandFailure(ExitCode.Usage, $"'{text}' is no major version; write one such as 18");
         var pathsByKey = new Dictionary<string, string>();
         foreach (var word in words)
-            // The limit is in UTF-8 bytes, so the length is checked against a quarter of it.
+        {
+            // The limit is in UTF-8 bytes, of which a character has at most four.
+            const int maxPathLength = ServerPlace.MaxPath / 4;
             if (word.Split('=', 2) is not [var key, ['/', ..] path] || !PathKeys.Contains(key)
-                || path.Length > ServerPlace.MaxPath / 4 || !pathsByKey.TryAdd(key, path))
+                || path.Length > maxPathLength || !pathsByKey.TryAdd(key, path))
                 throw new CommandFailure(
                     ExitCode.Usage,
                     $"'{word}': give each of {string.Join(", ", PathKeys)} once, with an absolute path");
+        }
+
         return new(DatabaseTask.Upgrade, Place: ServerPlace.FromParameters(version, pathsByKey.GetValueOrDefault));
     }
 
@@ -134,6 +139,7 @@ internal static partial class DatabaseCommand
         {
             var (goal, node) = parseGoal(parsed);
             var watch = parsed.GetValue(noWait) ? CommandWatch.Detached : CommandWatch.Waiting;
+            // The client gives the order a random id each time it sends it.
             var order = new DatabaseOrder(Id: 0, parsed.GetValue(database) ?? "", goal, node ?? "", Watch: watch);
             var client = new DatabaseClient(parsed.GetValue(socket), terminal, stop)
             {

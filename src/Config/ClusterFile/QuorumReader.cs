@@ -20,7 +20,8 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
         var twoNodeSetting = quorum.Get("two-node");
         var twoNode = values.Flag(twoNodeSetting, "'two-node'", otherwise: false);
         var waitForAll = values.Flag(quorum.Get("wait-for-all"), "'wait-for-all'", twoNode);
-        if (twoNode && twoNodeSetting is not null && (members.Count != 2 || members.Any(each => each.Votes != 1)))
+        var isEqualPair = members.Count == 2 && members.All(each => each.Votes == 1);
+        if (twoNode && twoNodeSetting is not null && !isEqualPair)
             ReportError(twoNodeSetting, Codes.BadCluster,
                 $"'two-node' needs exactly two nodes with one vote each; there are {members.Count}");
         var options = QuorumOptions.Exactly(twoNode, waitForAll) with
@@ -40,6 +41,8 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     /// <summary>Returns the first conflict between rules, as the key to report and the rest of the message.</summary>
     private (string Key, string Reason)? FindConflict(QuorumOptions options)
     {
+        // These are the keys by which the messages name the configured witness, and the configured rule. A rule is a
+        // witness, the automatic tie-breaker or last-man-standing. Each text is used only if there is such a thing.
         var witness = options.Device is null ? "'disk'" : "'device'";
         var ruleWithoutWitness = options.AutoTieBreaker is null ? "'last-man-standing'" : "'auto-tie-breaker'";
         var rule = options.Witness is not null ? witness : ruleWithoutWitness;
@@ -89,6 +92,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
             ? new(ReadTime(quorum, "last-man-standing-window", LastManStandingOptions.Default.Window))
             : null;
 
+    /// <summary>Reads <c>device</c>, which is Corosync's word for an arbiter. Returns null if there is none.</summary>
     private QuorumDeviceOptions? ReadDevice(YamlNode? node)
     {
         if (values.Mapping(node, "'device'") is not { } device) return null;
@@ -162,6 +166,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     {
         string[] keywords = isOnlyValue ? [WitnessOptions.Lowest, WitnessOptions.Highest] : [];
         var choices = keywords.Concat(members.Select(each => each.Name));
+        // Accept a name in any spelling that means the same node, by replacing it with the spelling of the choice.
         if (node is YamlScalar scalar) node = scalar with { Value = NodeName.AsIn(choices, scalar.Value) };
         return values.Word(node, $"'{key}'", WitnessOptions.Lowest, [.. choices.Select(word => (word, word))]);
     }
@@ -171,8 +176,8 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     {
         var itemNodes = node is YamlSequence list ? list.Items : [node];
         var items = itemNodes.Select(each => values.Scalar(each, $"'{key}'")).OfType<YamlScalar>().ToList();
-        if (itemNodes.Count == 0 || itemNodes.Count > maxCount
-            || items.DistinctBy(each => each.Value).Count() < items.Count)
+        var hasDuplicates = items.DistinctBy(each => each.Value).Count() < items.Count;
+        if (itemNodes.Count == 0 || itemNodes.Count > maxCount || hasDuplicates)
             ReportError(node, Codes.OutOfBounds, $"'{key}' takes 1 to {maxCount} values, each once");
         return items;
     }

@@ -5,6 +5,11 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>Reads the <c>resources</c> section: single resources (primitives), groups, clones and bundles.</summary>
+/// <remarks>
+/// Every item of the section becomes a <see cref="ResourceGroup"/>. A globally unique clone, whose instances differ
+/// from each other, and a bundle become one group for each instance. Options are collected in a <see cref="Resource"/>
+/// that has no id yet: first the defaults, then the group's <c>meta</c>, and then the member's own.
+/// </remarks>
 internal sealed class ResourcesReader(
     ValueReader values, NodeNames nodes, ClusterProperties properties, ResourceSets sets)
 {
@@ -15,16 +20,21 @@ internal sealed class ResourcesReader(
     public IReadOnlyList<LocationConstraint> OptInLocations => _optInLocations;
 
     private readonly List<LocationConstraint> _optInLocations = [];
+
+    /// <summary>The ids that are in use, those of clones and instances included.</summary>
     private readonly SortedSet<string> _ids = new(StringComparer.Ordinal);
+
     private readonly List<ResourceGroup> _groups = [];
     private int _nextResourceIndex;
 
     public IReadOnlyList<ResourceGroup> Read(YamlNode? node)
     {
         foreach (var item in values.List(node, "'resources'"))
-            if (values.MappingWithId(DatabaseResourceReader.ApplyImpliedSettings(sets.ApplyTemplate(item)), "resource")
-                is { } resource)
-                ReadTopLevelResource(resource);
+        {
+            var definition = DatabaseResourceReader.ApplyImpliedSettings(sets.ApplyTemplate(item));
+            if (values.MappingWithId(definition, "resource") is { } resource) ReadTopLevelResource(resource);
+        }
+
         return _groups;
     }
 
@@ -37,6 +47,7 @@ internal sealed class ResourcesReader(
         var scores = ReadScores(reader, id);
         var cloneNode = reader.Get("clone");
         var isUnique = cloneNode is YamlMapping options && options.FlagOf("globally-unique") == true;
+        // The options of a globally unique clone are read later, by AddGroup.
         var clone = isUnique ? null : CloneReader.Read(values, cloneNode, label, nodes.Count);
         // Reserve 'ID-clone', which is the clone's name in the scheduler and its reports.
         if (cloneNode is not null && !_ids.Add($"{id}-clone"))
@@ -50,6 +61,7 @@ internal sealed class ResourcesReader(
         var meta = values.Mapping(reader.Get("meta"), $"'meta' of {label}");
         var group = ResourceOptions.Group.Read(
             values, meta, ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness });
+        // The item's meta also has options for single resources, which the members of a group inherit.
         var inherited = FinishMeta(meta, ResourceOptions.GetDefaultsForAgent(reader.Mapping.TextOf("agent")));
         if (membersNode is null)
         {
@@ -81,14 +93,17 @@ internal sealed class ResourcesReader(
     {
         var label = $"resource '{group.Id}'";
         var bundle = reader.Get("bundle");
-        if (bundle is not null && (reader.Get("group") is null || reader.Get("clone") is not null))
+        var isPlainGroup = reader.Get("group") is not null && reader.Get("clone") is null;
+        if (bundle is not null && !isPlainGroup)
             values.Diagnostics.Error(
                 bundle.Place, Codes.Contradiction, "a bundle has its resources under 'group', and has no 'clone'");
+        // The result is null if the item is neither a globally unique clone nor a bundle.
         var unique = isUnique
             ? UniqueCloneText.ReadClone(values, reader.Get("clone"), label, group, nodes.Count)
             : UniqueCloneText.ReadBundle(values, bundle, label, group);
         if (unique is null || group.Members.Count == 0) _groups.Add(group);
         else AddInstances(unique, reader.Mapping.Place);
+        // Check the group that was just added, or the last instance, which stands for all.
         if (!_groups[^1].IsPromotable && group.Members.Any(each => each.OnFail.Monitor == OnFail.Demote))
             values.Diagnostics.Error(
                 reader.Mapping.Place,
@@ -101,8 +116,8 @@ internal sealed class ResourcesReader(
 
     private void AddInstances(UniqueClone clone, Place place)
     {
-        // Replace the clone's own locations with a copy for each instance. They are at the end of the list, because
-        // they were read last.
+        // ReadScores has added opt-in locations under the clone's own id. Replace them with a copy for each instance.
+        // They are at the end of the list, because this clone was read last.
         var first = _optInLocations.FindLastIndex(each => each.Resources[0] != clone.Id) + 1;
         var cloneLocations = _optInLocations[first..];
         _optInLocations.RemoveRange(first, cloneLocations.Count);
@@ -129,6 +144,7 @@ internal sealed class ResourcesReader(
     {
         var id = ReadId(reader);
         var meta = values.Mapping(reader.Get("meta"), $"'meta' of resource '{id}'");
+        // Reject the options that only a group can have.
         foreach (var key in ResourceOptions.Group.Options.Select(option => option.Name))
             if (meta?.Get(key) is { } node && ResourceOptions.Member.Options.All(option => option.Name != key))
                 values.Diagnostics.Error(
@@ -146,8 +162,8 @@ internal sealed class ResourcesReader(
     private Resource FinishMeta(MappingReader? meta, Resource resource)
     {
         resource = ResourceOptions.Meta.Read(values, meta, resource);
-        // The flag only records here that the threshold is explicit. Its final value depends on the agent, which is
-        // not known yet, so ReadPrimitive settles it.
+        // Until ReadPrimitive runs, this flag only notes that the file has a threshold. Its real meaning is that a
+        // system service has an explicitly unlimited threshold, which depends on the agent that is not known yet.
         if (meta?.Mapping.Find("migration-threshold") is not null)
             resource = resource with { RestartsWithoutLimit = true };
         meta?.MarkUnsupported("allow-unhealthy-nodes", "container-attribute-target");
@@ -168,6 +184,7 @@ internal sealed class ResourcesReader(
             Process = ProcessText.Read(values, reader.Get("process"), agent),
             Utilization = UtilizationText.Read(values, reader.Get("utilization")),
         };
+        // Now that the agent is known, replace the note that FinishMeta has left in this flag with its real value.
         if (resource.RestartsWithoutLimit) resource = resource.WithExplicitThreshold();
         return WatchText.Read(values, reader.Get("watch"), resource);
     }

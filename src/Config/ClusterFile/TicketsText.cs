@@ -7,6 +7,11 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Reads and writes <c>tickets</c>, and rejects settings under which a resource could run at two sites at once.
 /// </summary>
+/// <remarks>
+/// Arbiters lease an "arbitrated" ticket to one site at a time. The lease lasts for <c>expire</c>, and is renewed at
+/// the age <c>renewal-freq</c>. After it has expired, the other sites wait for <c>acquire-after</c>, in which the last
+/// holder must stop its resources. A <see cref="TicketBinding"/> is a resource that needs such a ticket.
+/// </remarks>
 /// <param name="cluster">The configuration, complete except for its arbitrated tickets.</param>
 internal sealed class TicketsText(ValueReader values, ClusterConfiguration cluster, bool addressesNeeded)
 {
@@ -26,6 +31,10 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             .Mapping;
     }
 
+    /// <summary>
+    /// Reads and checks the tickets. The items of the file's <paramref name="constraints"/> are searched for misspelt
+    /// ticket names.
+    /// </summary>
     public IReadOnlyList<ArbitratedTicket> Read(YamlNode? node, params IEnumerable<YamlNode> constraints)
     {
         var tickets = new List<ArbitratedTicket>();
@@ -53,6 +62,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     /// </summary>
     private void WarnIfMisspelt(YamlScalar constraint, List<ArbitratedTicket> tickets)
     {
+        // The constraint reads "RESOURCE needs TICKET", so the name is its last word.
         var name = constraint.Value.TrimEnd().Split()[^1];
         if (tickets.Exists(each => each.Id == name)) return;
         var hint = Suggestion.For(name, tickets.Select(each => each.Id));
@@ -127,6 +137,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             ? first.Fingerprint == second.Fingerprint
             : first.Host == second.Host;
 
+    /// <summary>Checks that a lease that is due for renewal still outlasts two changes of the view.</summary>
     private void CheckTimes(ArbitratedTicket ticket, YamlMapping mapping)
     {
         var minimum = 2 * (cluster.Timing.Token + cluster.Timing.Consensus);
@@ -136,6 +147,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
                 + $"{TimeText.Write(minimum)} longer than 'renewal-freq'");
     }
 
+    /// <summary>Checks that the resources that need the ticket stop in time when a site loses it.</summary>
     private void CheckResources(ArbitratedTicket ticket, YamlMapping mapping)
     {
         foreach (var each in cluster.Tickets.Where(each => each.Ticket == ticket.Id))
@@ -167,8 +179,9 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         ArbitratedTicket ticket, ClusterConfiguration cluster)
     {
         var bindings = TicketBinding.ListAll(cluster with { ArbitratedTickets = [ticket] });
-        // A resource stops only after its dependents, so only the head of each dependency chain is measured. Filtering
-        // in both directions drops the dependents, whether they are listed after their head or before it.
+        // A resource stops only after its dependents, and its stop time includes theirs. So a bound resource that
+        // depends on another bound resource need not be measured. SkipDependents drops only those that come after the
+        // resource on which they depend, so it is run over the list in both directions.
         var filteredForward = SkipDependents(bindings, cluster);
         var chainHeads = SkipDependents(filteredForward.Reverse(), cluster).Reverse();
         var slowest = chainHeads.MaxBy(each => GetMaxStopTime(each, cluster));
@@ -206,8 +219,13 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     /// is demoted first.
     /// </summary>
     private static TimeSpan GetMaxStopTime(TicketBinding binding, ClusterConfiguration cluster) =>
-        new(TicketBinding.ListWithDependents(binding.Resource, cluster)
-            .Sum(each => GetLongestActionTimeout(each).Ticks + each.StopTimeout.Ticks * (each.IsPromotable ? 2 : 1)));
+        new(TicketBinding.ListWithDependents(binding.Resource, cluster).Sum(each => GetMaxStopTicks(each)));
+
+    private static long GetMaxStopTicks(Resource resource)
+    {
+        var stopCount = resource.IsPromotable ? 2 : 1;
+        return GetLongestActionTimeout(resource).Ticks + resource.StopTimeout.Ticks * stopCount;
+    }
 
     private static TimeSpan GetLongestActionTimeout(Resource resource) =>
         resource.Watch.Monitors.Select(each => each.Timeout)

@@ -7,6 +7,10 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Rejects zones that do not form a tree, and any <c>quorum-scope</c> that the cluster could not obey.
 /// </summary>
+/// <remarks>
+/// A resource's <c>quorum-scope</c> names a zone. The resource runs in that zone, and needs only that zone's quorum, so
+/// it keeps running when the rest of the cluster is lost.
+/// </remarks>
 internal static class ZoneCheck
 {
     private const int MaxPathLength = 100;
@@ -78,8 +82,8 @@ internal static class ZoneCheck
     }
 
     /// <summary>
-    /// Returns the error in a node's zone, or null. A member must be in an innermost zone: one whose <c>zone</c> was
-    /// forgotten would weigh as much as a whole zone.
+    /// Returns the error in a node's zone, or null. A member must be in a zone that has no zones inside it. Otherwise
+    /// that one node, such as one whose <c>zone</c> was forgotten, would weigh as much as a whole zone beside it.
     /// </summary>
     private static string? FindZoneError(NodeEntry node, IReadOnlyList<string> zones)
     {
@@ -87,6 +91,7 @@ internal static class ZoneCheck
             return node.Zone == ""
                 ? null
                 : $"the remote node '{node.Name}' works only with the cluster's quorum; remove its 'zone'";
+        // The empty zone is the whole cluster, so every other zone lies inside it.
         if (zones.FirstOrDefault(zone => zone != node.Zone && ZoneTree.IsWithin(zone, node.Zone)) is not { } innerZone)
             return null;
         return node.Zone == ""
@@ -135,15 +140,24 @@ internal static class ZoneCheck
     /// Returns the pairs in which one resource cannot run without the other, because of a mandatory colocation or
     /// order. In an order of stops, the dependent resource comes first. In an order of starts, it comes last.
     /// </summary>
-    private static IEnumerable<(string Dependent, string Needed)> ListDependencies(ClusterConfiguration cluster) =>
-    [
-        .. from each in cluster.Colocations where each.Score >= Score.Infinity select (each.Dependent, each.Primary),
-        .. from order in cluster.Orders
-           where order.Kind == OrderKind.Mandatory
-               && IsStopOrDemote(order.FirstAction) == IsStopOrDemote(order.ThenAction)
-           from first in order.Firsts
-           select IsStopOrDemote(order.FirstAction) ? (first, order.Then) : (order.Then, first),
-    ];
+    private static IEnumerable<(string Dependent, string Needed)> ListDependencies(ClusterConfiguration cluster)
+    {
+        List<(string Dependent, string Needed)> dependencies = [];
+        foreach (var each in cluster.Colocations)
+            if (each.Score >= Score.Infinity)
+                dependencies.Add((each.Dependent, each.Primary));
+
+        foreach (var order in cluster.Orders.Where(each => each.Kind == OrderKind.Mandatory))
+        {
+            var isOrderOfStops = IsStopOrDemote(order.FirstAction);
+            // A mixed order, such as "stop a then start b", makes neither resource need the other.
+            if (isOrderOfStops != IsStopOrDemote(order.ThenAction)) continue;
+            foreach (var first in order.Firsts)
+                dependencies.Add(isOrderOfStops ? (first, order.Then) : (order.Then, first));
+        }
+
+        return dependencies;
+    }
 
     private static bool IsStopOrDemote(string action) => action is "stop" or "demote";
 }

@@ -64,8 +64,8 @@ public sealed class Condition
     public string Explain(IFacts facts, NodeId loopNode = default) => Explain(new Scope(facts, loopNode));
 
     /// <summary>
-    /// Evaluates and explains a condition over <see cref="StatusFacts"/>, which carry their own values and need no
-    /// <c>IFacts</c>.
+    /// Evaluates and explains a condition over <see cref="StatusFacts"/>. Its expression nodes already hold their
+    /// values and read no <c>IFacts</c>, so they get an empty scope.
     /// </summary>
     internal (bool? Holds, string Explanation) Evaluate() => (_root.Holds(default), Explain(default(Scope)));
 
@@ -113,6 +113,7 @@ public sealed class Condition
                 return boolean.Holds(scope) switch { true => "true", false => "false", null => Unknown };
             case NumberNode number:
                 if (number.Value(scope) is { } value) return $"{value}";
+                // The exact number is unknown, but the facts may bound it. The bounds are shown if they rule out zero.
                 return number.Bounds(scope) is { Min: > 0 } bounds ? $"{Unknown} ({bounds})" : Unknown;
             case NodesNode nodes:
                 if (nodes.Value(scope) is not { } known) return Unknown;

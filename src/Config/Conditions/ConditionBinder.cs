@@ -9,7 +9,11 @@ internal sealed class ConditionBinder
 {
     private readonly string _text;
     private readonly ConditionNames _names;
+
+    /// <summary>Whether <c>$node</c> may be used, which is the current node of a <c>rolling</c> step.</summary>
     private readonly bool _loopNodeAllowed;
+
+    /// <summary>The words, such as <c>dc</c>, and the functions, such as <c>active</c>, that may be used.</summary>
     private readonly KnownFacts _facts;
 
     private ConditionBinder(string text, ConditionNames names, bool loopNodeAllowed)
@@ -70,8 +74,7 @@ internal sealed class ConditionBinder
         var comparison = Comparisons.Parse(syntax.Operator) ?? Comparison.Equal;
         if (left is NumberNode leftNumber && right is NumberNode rightNumber)
             return new CompareNumbers(comparison, leftNumber, rightNumber);
-        if (comparison is not (Comparison.Equal or Comparison.NotEqual) && left.GetType() != right.GetType())
-            throw CreateMismatchError(syntax, left, right);
+        // Only numbers have an order. Sets of nodes and Booleans can only be tested for equality.
         var isEqualityTest = comparison == Comparison.Equal;
         if (comparison is Comparison.Equal or Comparison.NotEqual)
         {
@@ -180,6 +183,10 @@ internal sealed class ConditionBinder
         }
     }
 
+    /// <summary>
+    /// Binds an argument that names nodes. The function must hold for each of them, unless the argument is <c>any</c>
+    /// or <c>majority</c>. <paramref name="name"/> is null if the argument is not a bare name.
+    /// </summary>
     private Argument BindNodesArgument(Fact function, Syntax syntax, string? name)
     {
         if (name == "any") return new Argument(new ConstantNodes(_names.AllNodes), Quantifier.Any);

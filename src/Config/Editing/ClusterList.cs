@@ -59,25 +59,25 @@ public static class ClusterList
     /// <summary>Passes every value that may be a secret through <paramref name="replace"/>, to mask it.</summary>
     internal static YamlMapping WithParameters(YamlMapping file, Func<string, string, string> replace)
     {
+        // In the local functions, isParameter is true anywhere below a key whose values may be secrets.
         return ReplaceInMapping(WithoutExtensionKeys(file), isParameter: false);
 
         // Drop the extension keys: whether an anchored value is a secret shows only where it is used.
         static YamlMapping WithoutExtensionKeys(YamlMapping root) =>
             root with { Entries = [.. root.Entries.Where(each => !ClusterFileReader.IsExtension(each.Key.Value))] };
 
-        YamlMapping ReplaceInMapping(YamlMapping mapping, bool isParameter) => mapping with
+        YamlMapping ReplaceInMapping(YamlMapping mapping, bool isParameter) =>
+            mapping with { Entries = [.. mapping.Entries.Select(each => ReplaceInEntry(each, isParameter))] };
+
+        YamlEntry ReplaceInEntry(YamlEntry entry, bool isParameter)
         {
-            Entries =
-            [
-                .. from each in mapping.Entries
-                   let key = each.Key.Value
-                   // A file with errors may have a password anywhere. The key 'token' is a timeout, and no secret.
-                   let isMisplacedPassword = Resources.ParameterName.IsPassword(key) && key != "token"
-                   let mayBeSecret = isParameter || isMisplacedPassword
-                       || key is "params" or "exec" or "recipients" or EnvironmentText.Key
-                   select each with { Value = ReplaceInNode(each.Value, key, mayBeSecret) },
-            ],
-        };
+            var key = entry.Key.Value;
+            // A file with errors may have a password anywhere. The key 'token' is a timeout, and no secret.
+            var isMisplacedPassword = Resources.ParameterName.IsPassword(key) && key != "token";
+            var isSectionWithSecrets = key is "params" or "exec" or "recipients" or EnvironmentText.Key;
+            var mayBeSecret = isParameter || isMisplacedPassword || isSectionWithSecrets;
+            return entry with { Value = ReplaceInNode(entry.Value, key, mayBeSecret) };
+        }
 
         YamlNode ReplaceInNode(YamlNode node, string name, bool isParameter) => node switch
         {

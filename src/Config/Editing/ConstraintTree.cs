@@ -5,6 +5,11 @@ namespace Ocf.Scenarios;
 /// with promoted db score=100</c>. As in <c>pcs</c>, the nodes that a resource prefers or avoids count as location
 /// constraints too.
 /// </summary>
+/// <remarks>
+/// In that example, <c>colocation</c> is the "kind", <c>vip with promoted db</c> the "sentence", and <c>score=100</c>
+/// an "option". The kind and the sentence together are the constraint's "name". The sentence has two "subjects",
+/// <c>vip</c> and <c>promoted db</c>, and the last word of a subject is the id of a resource.
+/// </remarks>
 internal static class ConstraintTree
 {
     private const string Constraints = "constraints";
@@ -61,6 +66,7 @@ internal static class ConstraintTree
     {
         if (words is ["location", var id, Prefers or Avoids, ..])
         {
+            // An empty score, as in "alice=", removes the node's entry.
             var emptyScores = words.Skip(3).Select(each => $"{each.Split('=')[0]}=");
             return SetNodeScores(ref file, id, words[2], [.. emptyScores]);
         }
@@ -91,7 +97,7 @@ internal static class ConstraintTree
             }
             else if (subjects is [[_, "or", ..] alternatives, var then] && !deletedIds.Contains(then[^1]))
             {
-                // "a or b then c" keeps the alternatives that remain.
+                // "a or b then c" keeps the alternatives that remain. The default action, "start", is dropped.
                 var remainingAlternatives = string.Join(" or ", alternatives.Except(["or", "start", .. deletedIds]));
                 if (remainingAlternatives == "") continue;
                 remaining.Add(constraint.Put(
@@ -99,7 +105,8 @@ internal static class ConstraintTree
             }
             else
             {
-                // "a then b then c" stays as a shorter chain if at least two resources remain.
+                // "a then b then c" stays as a shorter chain if at least two resources remain. Any other kind of
+                // constraint has at most two subjects, so it is removed here.
                 var others = subjects.Where(each => !deletedIds.Contains(each[^1])).ToList();
                 if (others.Count < 2) continue;
                 var chain = string.Join(" then ", others.Select(each => string.Join(' ', each)));
@@ -169,6 +176,7 @@ internal static class ConstraintTree
     {
         if (nodes.Length == 0) return EditFault.Misread($"name a node, such as 'location {id} {verb} alice=100'");
         var key = KeyOf(verb);
+        // The last node that was to be removed but has no entry; empty if there is none.
         var missingNode = "";
         var changed = ResourceTree.Replace(file, id, resource =>
         {

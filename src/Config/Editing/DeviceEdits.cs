@@ -33,6 +33,7 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
         if (DeviceTree.Find(file, Id) is not { } previous) return DeviceTree.CreateUnknownDeviceFault(file, Id);
         var device = previous;
         var isMeta = false;
+        // The value of pcmk_delay_base; null if the words do not give it.
         var delay = default(string);
         foreach (var word in Words)
         {
@@ -90,7 +91,8 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
 
     /// <summary>
     /// Stores <c>pcmk_delay_base</c> as <c>target-delay</c>, which names the node whose fencing is delayed, as
-    /// Pacemaker does. Storing it as delays of the other nodes would lose that meaning when a node is added or removed.
+    /// Pacemaker does. Storing it as <c>delay</c>, which names the nodes that wait before they fence, would lose that
+    /// meaning when a node is added or removed. Returns the error, or null on success.
     /// </summary>
     private static string? PutDelay(ref YamlMapping device, string value, string[] nodes)
     {
@@ -105,6 +107,7 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
             return null;
         }
 
+        // Exactly one node may be delayed: that node wins a race in which two nodes try to fence each other.
         var nonZeroDelays = delays.Where(each => !IsZero(each.Plug)).ToList();
         if (nonZeroDelays is [var (name, time)])
         {

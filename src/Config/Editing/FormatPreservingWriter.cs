@@ -5,6 +5,11 @@ namespace Ocf.Scenarios;
 /// item is matched to the original by its position in the text. Unchanged parts are copied line by line, and only
 /// changed parts are written anew. If the layout does not allow that, the whole file is rewritten.
 /// </summary>
+/// <remarks>
+/// A "part" is an entry of a mapping or an item of a list. An edited part keeps the <see cref="Place"/> of the
+/// original, whereas a new part has none, which is how the two trees are matched. Both trees are first "folded", that
+/// is, their anchors and aliases are restored, so that they mirror the text.
+/// </remarks>
 internal sealed class FormatPreservingWriter
 {
     private readonly string[] _originalLines;
@@ -25,7 +30,7 @@ internal sealed class FormatPreservingWriter
         var diagnostics = new Diagnostics(source);
         // Some layouts cannot be edited line by line. Then rewrite the whole file: content matters more than format.
         var readBack = YamlTree.Read(source, diagnostics);
-        var isCorrect = readBack?.ContentEquals(changed) == true && !diagnostics.HasErrors;
+        var isCorrect = readBack is not null && readBack.ContentEquals(changed) && !diagnostics.HasErrors;
         return isCorrect ? written : YamlWriter.Write(changed);
     }
 
@@ -36,20 +41,28 @@ internal sealed class FormatPreservingWriter
     private void WriteParts(YamlNode old, YamlNode changed, int start, int end)
     {
         var parts = PartsOf(old);
+        // The text before the first key, such as "  - ", if this mapping is an item of a list; otherwise empty.
         var dash = old is YamlMapping ? RemoveDash(parts[0].Place) : "";
         int[] starts = [.. parts.Select(FindFirstLine)];
         var endOfParts = end;
         // Comments after the last part belong to no part, and stay below anything that is added.
         while (IsComment(endOfParts - 1) || _originalLines[endOfParts - 1].Trim() == "") endOfParts--;
+        // Comments above a dash belong to the whole item, and not to its first key.
         if (dash != "") starts[0] = parts[0].Place.Line - 1;
         CopyLines(start, starts[0]);
         var outputStart = _outputLines.Count;
         foreach (var part in PartsOf(changed))
         {
             var oldIndex = parts.FindIndex(each => each.Place == part.Place);
+            if (oldIndex < 0)
+            {
+                WriteNew(old, part, GetPartIndent(starts[0], old));
+                continue;
+            }
+
+            // A part's lines end where the next part begins.
             var partEnd = oldIndex + 1 < starts.Length ? starts[oldIndex + 1] : endOfParts;
-            if (oldIndex < 0) WriteNew(old, part, GetPartIndent(starts[0], old));
-            else WritePart(old, parts[oldIndex], part, starts[oldIndex], partEnd);
+            WritePart(old, parts[oldIndex], part, starts[oldIndex], partEnd);
         }
 
         // Put the removed dash back, on the first line that is neither blank nor a comment.
@@ -145,8 +158,8 @@ internal sealed class FormatPreservingWriter
     private int GetLineIndent(int line) => _originalLines[line].Length - _originalLines[line].TrimStart().Length;
 
     /// <summary>
-    /// Returns whether the parts appear on ascending lines. They do not for a YAML merge that could not be folded,
-    /// whose entries come from other lines.
+    /// Returns whether the parts appear on ascending lines, from the line with the index <paramref name="start"/> on.
+    /// They do not for a YAML merge that could not be folded, whose entries come from other lines.
     /// </summary>
     private static bool IsInOrder(List<Part> parts, int start)
     {

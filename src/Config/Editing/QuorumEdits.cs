@@ -51,6 +51,7 @@ internal sealed record AddWitness(string Key, IReadOnlyList<string> Words) : Fil
                 EditFaultKind.Exists,
                 $"there is a quorum {Key} already; change it by 'ocf quorum update {Key}.NAME=VALUE'");
         var witnessOptions = Words.Select(word => $"{Key}.{word}");
+        // The empty value removes 'two-node'.
         return new UpdateQuorum([.. witnessOptions, "two-node="]).Change(ref file);
     }
 }
@@ -65,6 +66,7 @@ internal sealed record RemoveWitness(string Key) : FileEdit
         if ((file.Find("quorum") as YamlMapping)?.Find(Key) is null)
             return new EditFault(EditFaultKind.Unknown, $"there is no quorum {Key}; see 'ocf quorum'");
         file = file.Put("quorum", Key, "");
+        // Fencing is on unless the file turns it off.
         var hasFencing = (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
         if (TwoNodeOption.IsApplicable(file) && hasFencing) file = file.Put("quorum", "two-node", "true");
         return null;

@@ -14,8 +14,10 @@ internal sealed record RemoveNode(string Name) : FileEdit
         if (file.Find("nodes") is not YamlMapping nodes || nodes.KeyOfNode(Name) is not { } key)
             return new EditFault(EditFaultKind.Unknown, $"there is no node '{Name}'; see 'ocf status'");
         var isMember = (nodes.Find(key) as YamlMapping)?.FlagOf("remote") != true;
-        // A node without a 'number' is numbered by its position. Write the numbers down before the positions shift.
-        foreach (var (position, entry) in nodes.Entries.Index().SkipWhile(each => each.Item.Key.Value != key))
+        // A node without a 'number' is numbered by its position. The nodes after the removed one will move up, so write
+        // their numbers down first.
+        var fromRemovedNode = nodes.Entries.Index().SkipWhile(each => each.Item.Key.Value != key);
+        foreach (var (position, entry) in fromRemovedNode)
             if ((entry.Value as YamlMapping)?.Find("number") is null)
                 nodes = nodes.Put(entry.Key.Value, "number", $"{position}");
         file = file.Put("nodes", nodes.Put(key, null));
@@ -28,8 +30,9 @@ internal sealed record RemoveNode(string Name) : FileEdit
         file = MapItems(file, DeviceTree.Key, WithoutTarget);
         file = MapItems(file, "constraints", each => IsLocationOnNode(each) ? null : each);
 
-        var needsTwoNode = TwoNodeOption.IsApplicable(file)
-            && (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
+        // Fencing is on unless the file turns it off. An empty value removes 'two-node'.
+        var hasFencing = (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
+        var needsTwoNode = TwoNodeOption.IsApplicable(file) && hasFencing;
         if (isMember) file = file.Put("quorum", "two-node", needsTwoNode ? "true" : "");
         return null;
     }
@@ -74,8 +77,9 @@ internal sealed record RemoveNode(string Name) : FileEdit
     }
 
     /// <summary>
-    /// Removes a device's delays if they are equal for all remaining nodes. They only let the removed node win a fence
-    /// race, and would override the default head start in a pair.
+    /// Removes a device's <c>delay</c> if it only gave the removed node a head start in a fence race: that node had no
+    /// delay, and all remaining nodes have the same one. Such a delay would no longer favour any node, but would still
+    /// override the default head start in a pair.
     /// </summary>
     private YamlMapping WithoutHeadStart(YamlMapping device, string[] remainingNodes)
     {

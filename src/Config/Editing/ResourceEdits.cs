@@ -48,6 +48,7 @@ public sealed record UpdateResource(string Id, IReadOnlyList<string> Words) : Fi
         });
         if (changed is null) return ResourceTree.CreateUnknownResourceFault(file, Id);
         file = changed;
+        // The result is null, which means success, if there is no error.
         return EditFault.Misread(error);
     }
 }
@@ -69,7 +70,8 @@ public sealed record DeleteResource(string Id) : FileEdit
     /// </summary>
     internal static YamlMapping WithoutReferences(YamlMapping changed, YamlMapping previous)
     {
-        // Constraints and tags may name the instances of a globally unique clone or a bundle.
+        // Constraints and tags may name the instances of a globally unique clone or a bundle, such as web-0, or the
+        // address of a bundle's instance, such as web-ip-0. So list all such ids that a deleted resource may have had.
         var instances =
             from id in ResourceTree.IdsOf(previous).Except(ResourceTree.IdsOf(changed))
             from stem in (string[])[id, $"{id}-ip"]
@@ -101,8 +103,9 @@ internal sealed record RenameResource(string Id, string NewId) : FileEdit
         if (ids.Contains(NewId)) return new EditFault(EditFaultKind.Exists, $"there is a resource '{NewId}' already");
         if (Names.CheckReferable(NewId, "resource's id") is { } error) return EditFault.Misread(error);
 
-        // The instances of a globally unique clone or a bundle are named after it, so references to them change too,
-        // unless another resource has that id. The empty suffix stands for the resource itself.
+        // The instances of a globally unique clone or a bundle are named after it, as in web-0, and so are a bundle's
+        // addresses, as in web-ip-0. References to them change too, unless another resource has that id. The empty
+        // suffix stands for the resource itself.
         var instanceSuffixes = Enumerable.Range(0, UniqueClone.MostInstances)
             .SelectMany(number => new[] { $"-{number}", $"-ip-{number}" })
             .Where(suffix => !ids.Contains(Id + suffix));

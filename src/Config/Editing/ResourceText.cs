@@ -56,19 +56,22 @@ internal sealed record ReplaceResource(string Id, string OriginalText, string Ed
         if (ClusterList.Read(OriginalText) is not { } original || original.ContentEquals(edited)
             || current.ContentEquals(edited))
             return null;
-        if (ClusterList.Read(YamlWriter.Write(current))?.ContentEquals(original) != true)
+        // The original text came from the writer, so pass the current resource through it too before comparing them.
+        var currentReadBack = ClusterList.Read(YamlWriter.Write(current));
+        var hasChangedMeanwhile = currentReadBack is null || !currentReadBack.ContentEquals(original);
+        if (hasChangedMeanwhile)
             return new EditFault(EditFaultKind.Exists, $"another change of '{Id}' came first; edit it again");
         file = ResourceTree.Replace(file, Id, old => (YamlMapping)Merge(old, edited)) ?? file;
         return null;
     }
 
     /// <summary>
-    /// Merges the edited tree into the old one. Unchanged nodes keep their position in the cluster file, and so their
-    /// comments.
+    /// Merges the edited tree into the old one, which is null if the node is new. Unchanged nodes keep their position
+    /// in the cluster file, and so their comments. Changed ones lose their position, which is one in the edited text.
     /// </summary>
     private static YamlNode Merge(YamlNode? old, YamlNode edited) => edited switch
     {
-        _ when old?.ContentEquals(edited) == true => old,
+        _ when old is not null && old.ContentEquals(edited) => old,
         YamlMapping mapping => MergeMapping(old as YamlMapping, mapping),
         YamlSequence list => MergeList(old as YamlSequence, list),
         _ => edited with { Place = default, Anchor = null, Alias = null },

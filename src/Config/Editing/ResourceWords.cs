@@ -34,7 +34,8 @@ internal sealed class ResourceWords(YamlMapping resource)
             if (error is not null) return error;
         }
 
-        var lacksName = _section is "op" or "group" && _action == "" && Group == "";
+        // The words must not end just after 'op' or 'group', which need an action or the name of a group.
+        var lacksName = (_section is "op" or "group") && _action == "" && Group == "";
         return lacksName ? $"something is missing behind '{_section}'" : null;
     }
 
@@ -47,6 +48,7 @@ internal sealed class ResourceWords(YamlMapping resource)
     /// </summary>
     private string? ApplyBareWord(string word)
     {
+        // The first word after 'op' must be an action. Later, another action may follow without a new 'op'.
         if (_section == "op" && (_action == "" || Actions.Contains(word)))
         {
             _action = word;

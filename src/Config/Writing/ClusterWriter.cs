@@ -7,7 +7,10 @@ namespace Ocf.Scenarios;
 /// Converts a cluster's configuration to the YAML mapping that <see cref="ClusterReader"/> reads. Values that equal the
 /// reader's defaults are left out.
 /// </summary>
+/// <param name="cluster">The configuration to write.</param>
 /// <param name="defaultName">The name that the cluster has if the mapping gives none.</param>
+/// <param name="devices">The simulator's model of each fence device, by the device's index.</param>
+/// <param name="clocks">The simulator's model of each node's clock, by the node's index.</param>
 internal sealed class ClusterWriter(
     ClusterConfiguration cluster, string defaultName, IReadOnlyList<DeviceModel> devices,
     IReadOnlyList<ClockModel> clocks)
@@ -93,6 +96,7 @@ internal sealed class ClusterWriter(
             .AddFlag("remote", node.IsRemote)
             .AddUnless(node.Votes == 1 || node.IsRemote, "votes", $"{node.Votes}")
             .AddUnless(node.Zone == "", "zone", node.Zone)
+            // One address is written as a scalar, and several as a list.
             .AddUnless(node.Addresses.Count != 1, "address", node.Address)
             .Add("address", node.Addresses.Count > 1 ? MappingBuilder.Words(node.Addresses) : null)
             .AddUnless(!hasPort, "port", $"{node.Port}")
@@ -108,6 +112,7 @@ internal sealed class ClusterWriter(
         var isFast = _cluster.Timing.FastDetection;
         return new MappingBuilder()
             .AddTime("token", token, defaults.Token)
+            // As in corosync.conf(5), the default is 1.2 times the token.
             .AddTime("consensus", consensus, defaultValue: token * 12 / 10)
             .AddTime("join", join, defaults.Join)
             .AddUnless(isFast is null, "fast-detection", isFast == true ? "true" : "false");
@@ -164,6 +169,7 @@ internal sealed class ClusterWriter(
         var builder = new MappingBuilder().Add("id", device.Id).Add("agent", device.Agent);
         if (device.Targets == _cluster.AllNodes) builder.Add("targets", "all");
         else builder.Add("targets", MappingBuilder.Words(device.Targets.Select(_cluster.NameOf)));
+        // A file that spells out the default 'cuts: power' overrules the agent's meta-data, so that must be kept.
         var hasDefaultScope = device.ConfiguredScope == FencingScopes.Of(device.Agent)
             && device.ScopeSource != ScopeOrigin.ExplicitPower;
         builder
@@ -246,6 +252,7 @@ internal sealed class ClusterWriter(
     private static void AddPrimitive(MappingBuilder builder, Resource resource, MappingBuilder meta)
     {
         var defaults = ResourceOptions.GetDefaultsForAgent(resource.Agent);
+        // The model stores an unlimited threshold like an absent one, so only this flag shows that it was explicit.
         if (resource.RestartsWithoutLimit) meta.Add("migration-threshold", "INFINITY");
         meta.AddOptions(ResourceOptions.Meta, resource, defaults);
         builder.Add("agent", resource.Agent)

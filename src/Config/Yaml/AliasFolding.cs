@@ -1,10 +1,15 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Restores the anchors, aliases and merge keys in a YAML tree before it is written. An edit of an anchored value must
-/// not affect the places that refer to it. So an alias whose meaning would change is expanded, and a merge gets
-/// overriding entries.
+/// Restores the anchors (<c>&amp;name</c>), aliases (<c>*name</c>) and merge keys (<c>&lt;&lt;</c>) in a YAML tree
+/// before it is written.
 /// </summary>
+/// <remarks>
+/// The input tree is expanded: each alias has been replaced by a copy of the anchored value, and each merge key by the
+/// entries that the mapping inherits through it. The nodes only remember how they were written. An edit of an anchored
+/// value must not affect the places that refer to it. So an alias is restored only if its anchor still has the same
+/// value, and an inherited entry is written out if the merge would now give it another value.
+/// </remarks>
 internal sealed class AliasFolding
 {
     /// <summary>The value of each anchor that precedes the current node, as it is after the edit.</summary>
@@ -16,7 +21,7 @@ internal sealed class AliasFolding
     {
         if (node.Alias is { } alias)
         {
-            var isUnchanged = _anchors.GetValueOrDefault(alias)?.ContentEquals(node) == true;
+            var isUnchanged = _anchors.TryGetValue(alias, out var anchored) && anchored.ContentEquals(node);
             return isUnchanged ? new YamlAlias(node.Place, alias) : node;
         }
 
@@ -34,13 +39,15 @@ internal sealed class AliasFolding
     private YamlMapping FoldEntries(YamlMapping mapping)
     {
         var entries = TryRestoreMerge(mapping) ?? mapping.Entries;
+        // An inherited entry that is written out stays expanded: any anchors in it belong to the mapping it came from.
         var folded = entries.Select(each => each.IsMerged ? each : each with { Value = FoldNode(each.Value) });
         return mapping with { Entries = [.. folded] };
     }
 
     /// <summary>
-    /// Returns the entries with the merge key restored, in text order and with new entries last. Returns null if there
-    /// is no merge, or if it would now give other keys or another order.
+    /// Returns the entries to write for a mapping that had a merge key: its own entries, the merge key, and the
+    /// inherited entries that need overriding. Returns null if the mapping had no merge key, or if the merge would now
+    /// give other keys or another order. The mapping is then written expanded.
     /// </summary>
     private List<YamlEntry>? TryRestoreMerge(YamlMapping mapping)
     {
@@ -48,25 +55,33 @@ internal sealed class AliasFolding
         var sources = ResolveMergeSources(merge.Value);
         if (MergeKey.EntriesOf(sources) is not { } merged) return null;
         var mergedValues = merged.ToDictionary(each => each.Key.Value, each => each.Value);
-        // Write the mapping's own entries and the merge key. A merged entry is written only if the merge no longer
-        // gives its value. It then counts as new: like any new entry it has the default place, and is sorted last.
-        List<YamlEntry> entriesToWrite =
-        [
-            .. from entry in mapping.Entries.Append(merge with { Value = sources })
-               where !entry.IsMerged
-                   || mergedValues.GetValueOrDefault(entry.Key.Value)?.ContentEquals(entry.Value) != true
-               let place = entry.IsMerged ? default : entry.Key.Place
-               orderby place == default, place.Line, place.Column
-               select entry,
-        ];
+        var candidates = mapping.Entries.Append(merge with { Value = sources });
+        var entriesToWrite = SortInTextOrder(candidates.Where(each => !IsStillInherited(each))).ToList();
+
         // Check that reading these entries back gives the same keys in the same order.
-        var keys =
-            entriesToWrite.SelectMany(each => each.Key.IsMergeKey ? merged : [each]).Select(each => each.Key.Value);
-        return keys.Distinct().SequenceEqual(mapping.Entries.Select(each => each.Key.Value)) ? entriesToWrite : null;
+        var entriesReadBack = entriesToWrite.SelectMany(each => each.Key.IsMergeKey ? merged : [each]);
+        var keysReadBack = entriesReadBack.Select(each => each.Key.Value).Distinct();
+        return keysReadBack.SequenceEqual(mapping.Entries.Select(each => each.Key.Value)) ? entriesToWrite : null;
+
+        // Whether the entry came through the merge key, and the merge still gives it the same value.
+        bool IsStillInherited(YamlEntry entry) => entry.IsMerged
+            && mergedValues.TryGetValue(entry.Key.Value, out var value) && value.ContentEquals(entry.Value);
     }
 
     /// <summary>
-    /// Returns the sources of a merge as they are after the edit. A deleted source becomes an empty scalar.
+    /// Sorts entries by their position in the text, with the new ones last. An entry is new if an edit has added it, in
+    /// which case it has the default place, or if it was inherited, so that its place is in another mapping.
+    /// </summary>
+    private static IEnumerable<YamlEntry> SortInTextOrder(IEnumerable<YamlEntry> entries) =>
+        from entry in entries
+        let place = entry.IsMerged ? default : entry.Key.Place
+        let isNew = place == default
+        orderby isNew, place.Line, place.Column
+        select entry;
+
+    /// <summary>
+    /// Returns the sources of a merge, that is, the mappings that it inherits from, as they are after the edit. A
+    /// deleted source becomes an empty scalar, which is no valid source, so that the merge is given up.
     /// </summary>
     private YamlNode ResolveMergeSources(YamlNode source) => source switch
     {

@@ -40,6 +40,7 @@ internal static class MappingEdits
     public static string TextOf(this YamlMapping mapping, string key) =>
         (mapping.Find(key) as YamlScalar)?.Value ?? "";
 
+    /// <summary>Returns the Boolean under a key, or null if the key is absent or its value is no Boolean.</summary>
     public static bool? FlagOf(this YamlMapping mapping, string key) => (mapping.Find(key) as YamlScalar)?.Flag;
 
     /// <summary>

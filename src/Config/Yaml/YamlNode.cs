@@ -36,8 +36,10 @@ internal abstract record YamlNode(Place Place)
 /// <summary>A single value. <paramref name="IsPlain"/> is true if it is written bare, as without quotes.</summary>
 internal sealed record YamlScalar(Place Place, string Value, bool IsPlain) : YamlNode(Place)
 {
+    /// <summary>Whether YAML reads this as null: it is unquoted, and empty or one of the spellings of null.</summary>
     public bool IsNull => IsPlain && Value is "" or "~" or "null" or "Null" or "NULL";
 
+    /// <summary>Whether this is the key with which a mapping inherits the entries of other mappings.</summary>
     public bool IsMergeKey => IsPlain && Value == "<<";
 
     /// <summary>The booleans of YAML 1.1, Pacemaker and Corosync; null for any other text.</summary>
@@ -97,6 +99,6 @@ internal sealed record YamlMapping(Place Place, IReadOnlyList<YamlEntry> Entries
 
 internal sealed record YamlEntry(YamlScalar Key, YamlNode Value)
 {
-    /// <summary>Whether it came from a merge key.</summary>
+    /// <summary>Whether the entry was inherited from another mapping through a merge key.</summary>
     public bool IsMerged { get; init; }
 }

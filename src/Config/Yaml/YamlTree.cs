@@ -74,6 +74,7 @@ internal sealed class YamlTree
 
     private YamlNode? ReadStream()
     {
+        // The parser starts before the first event. Expect moves to the next event, and checks its type.
         Expect<StreamStart>();
         _parser.MoveNext();
         if (_parser.Current is not DocumentStart)
@@ -95,6 +96,7 @@ internal sealed class YamlTree
         return root;
     }
 
+    /// <summary>Reads the node that begins at the parser's current event, and stops at the node's last event.</summary>
     private YamlNode ReadNode(int depth)
     {
         var current = _parser.Current;
@@ -128,6 +130,7 @@ internal sealed class YamlTree
             return node with { Place = place, Anchor = null, Alias = name };
         }
 
+        // Only the first unknown alias of a file gets a suggestion.
         var hint = _hasUnknownAlias ? "" : Suggestion.For(name, _anchors.Keys);
         _diagnostics.Error(place, Codes.Alias, $"'*{name}' needs a value with the anchor '&{name}' before it.{hint}");
         _hasUnknownAlias = true;
@@ -255,6 +258,7 @@ internal sealed class YamlTree
         return text.Length > 0 ? char.ToLowerInvariant(text[0]) + text[1..].TrimEnd('.') : "syntax error";
     }
 
+    /// <summary>Aborts the reading, because the tree exceeds a limit or the parser's events are incomplete.</summary>
     private sealed class TreeLimitException(Place place, string message) : Exception(message)
     {
         public Place Place { get; } = place;

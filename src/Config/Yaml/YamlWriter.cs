@@ -3,8 +3,8 @@ using System.Text;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Writes a YAML tree in the canonical layout. Top-level keys, their direct children and all steps get lines of their
-/// own. Anything deeper is written on one line if it fits.
+/// Writes a YAML tree in the canonical layout. Top-level keys, their direct children and all steps of a scenario get
+/// lines of their own. Anything deeper is written on one line ("flow style") if it fits.
 /// </summary>
 internal sealed class YamlWriter
 {
@@ -37,6 +37,7 @@ internal sealed class YamlWriter
     /// data, and is quoted.
     /// </summary>
     private static string FormatKey(YamlScalar key) =>
+        // A key that was read from a file has a line number, whereas one from a command has the default place.
         key is { IsMergeKey: true, Place.Line: > 0 } ? "<<" : FormatScalar(key);
 
     /// <summary>Writes one entry on each line. The caller has already written the indentation of the first.</summary>
@@ -78,7 +79,8 @@ internal sealed class YamlWriter
     {
         if (value is YamlSequence { Items.Count: > 0 } list)
         {
-            var isShallowListOfMappings = depth <= BlockDepth && list.Items[0] is YamlMapping or YamlAnchored;
+            var isListOfMappings = list.Items[0] is YamlMapping or YamlAnchored;
+            var isShallowListOfMappings = depth <= BlockDepth && isListOfMappings;
             return StepListKeys.Contains(key) || ExceedsWidth(flow, indent, key) || isShallowListOfMappings;
         }
 
@@ -114,6 +116,7 @@ internal sealed class YamlWriter
         _ => "",
     };
 
+    /// <summary>Whether a text, which must not be empty, can be written without quotes.</summary>
     private static bool IsPlain(string text) =>
         (char.IsAsciiLetterOrDigit(text[0]) || text[0] is '+' or '$')
         && text.All(each => char.IsAsciiLetterOrDigit(each) || PlainPunctuation.Contains(each));

@@ -4,6 +4,11 @@ using Ocf.Real;
 namespace Ocf.Cli;
 
 /// <summary>Creates a development cluster of real nodes on the loopback interface, and runs it until Ctrl-C.</summary>
+/// <remarks>
+/// A "machine" is a child process that stands in for one computer: it starts and kills its node when files in its
+/// <see cref="MachineFolder"/> request that, and may run the node's web monitor too. The file <c>on</c> requests
+/// power-on, and the machine deletes it once it has handled it.
+/// </remarks>
 internal sealed class DevCluster(string folder, int nodeCount, bool hasMonitors, Terminal terminal)
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
@@ -13,6 +18,7 @@ internal sealed class DevCluster(string folder, int nodeCount, bool hasMonitors,
     private readonly MachineFolder[] _machines =
         [.. Enumerable.Range(1, nodeCount).Select(number => new MachineFolder(folder, $"n{number}"))];
 
+    /// <summary>The process of each started machine with its standard input, in the order of the machines.</summary>
     private readonly List<(ChildProcess Process, Stream Input)> _processes = [];
 
     /// <summary>The symbolic link through which clients reach the socket of a running node.</summary>
@@ -127,6 +133,7 @@ internal sealed class DevCluster(string folder, int nodeCount, bool hasMonitors,
                 ExitCode.Unavailable, $"the process of machine {_machines[exitedIndex].Name} has ended");
     }
 
+    /// <summary>Whether all nodes are members of a quorate view. Throws if a node has failed to start.</summary>
     private async Task<bool> IsFormedAsync(CancellationToken stop)
     {
         // A machine has failed if it has handled its power-on request, but its node is not running.

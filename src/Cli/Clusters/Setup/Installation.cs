@@ -19,6 +19,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
 
     public string ConfigPath => OptionValue("--config") ?? DefaultConfigPath;
 
+    /// <summary>The file beside the cluster file that records which cluster this machine belongs to.</summary>
     public RevisionFile Revision => new(ConfigPath);
 
     /// <summary>Whether the node is the one that <c>ocf.service</c> runs.</summary>
@@ -132,7 +133,8 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         var data = DataDirectoryOf(cluster, node);
         if (Directory.Exists(data) && Directory.GetFileSystemEntries(data) is not [])
             throw new CommandFailure(ExitCode.Exists, $"{data} is not empty; move it away, or give --data");
-        if (StartFlags != "" && !IsService)
+        var wantsSystemd = ShouldStart || ShouldEnable;
+        if (wantsSystemd && !IsService)
             throw new CommandFailure(
                 ExitCode.Usage, "--start and --enable need systemd and the default paths; omit them");
         var hosts = new HostNames(dataDirectory: null);
@@ -140,7 +142,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
             throw new ConfigurationFault(HostNames.DescribeUnresolved(address));
         if (!hosts.AddressesOf(address).Any(NodeSocket.IsLocal))
             throw new ConfigurationFault($"this machine is not {node}: it does not have the address {address}");
-        // Check for write permission now, so that the join token is not spent in vain.
+        // Check for write permission now, so that the one-time token of an invitation is not spent in vain.
         CreateFile(ConfigPath, content: []);
         File.Delete(ConfigPath);
     }
@@ -159,6 +161,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
                 throw new CommandFailure(ExitCode.Exists, $"{path} holds another key; move it away, and begin again");
         }
 
+        // Replace any record of an earlier cluster.
         DurableFile.Delete(ConfigPath + ".revision");
         if (clusterId != 0) Revision.Write(new(clusterId));
         CreateFile(ConfigPath, file);

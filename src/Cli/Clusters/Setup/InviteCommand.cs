@@ -12,6 +12,11 @@ namespace Ocf.Cli;
 /// <c>ocf node add</c> and <c>ocf cluster invite</c>: add a node to the running cluster, like <c>pcs cluster node
 /// add</c>, or let configured nodes join.
 /// </summary>
+/// <remarks>
+/// The command serves an <see cref="Invitation"/>, from which each invited machine fetches the cluster file and the
+/// keys with a one-time token. A new node gets a file that already includes it. The cluster itself is changed only once
+/// that node runs, by the callback <c>admit</c>.
+/// </remarks>
 internal static class InviteCommand
 {
     private static readonly TimeSpan ChangeTimeout = TimeSpan.FromMinutes(2);
@@ -38,6 +43,7 @@ internal static class InviteCommand
             var current = ConfigurationApplier.Read(fileBytes, installation.ConfigPath).Cluster;
             var self = installation.FindLocalNode(current);
 
+            // Stays null if all the named nodes are configured already.
             var admit = default(Func<Task>);
             if (FindNewNode(nodes, parsed.GetValue(zone) ?? "", current) is { } added)
             {
@@ -153,8 +159,9 @@ internal static class InviteCommand
         AppliedChange.RunAsync(new RunningCluster(socket, ChangeTimeout, CancellationToken.None), run);
 
     /// <summary>
-    /// Returns the number for a new node. The configuration history supplies a lower bound, because it shows nodes
-    /// whose removal left no tombstone.
+    /// Asks the cluster for the number of a new node. The number of a removed node should not be used again, but the
+    /// cluster may have no record of that removal. So the request has a lower bound: the most node numbers that any
+    /// configuration in the history has used.
     /// </summary>
     private static async Task<int> NextNumberAsync(RunningCluster cluster, ClusterConfiguration current)
     {
