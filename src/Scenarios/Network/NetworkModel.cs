@@ -66,8 +66,13 @@ public sealed record LinkQuality(
     /// </summary>
     /// <param name="token">The token timeout. Jitter of at least this much makes heartbeats late.</param>
     /// <param name="many">The loss threshold, in packets per million.</param>
-    public bool IsPoor(TimeSpan token, int many) =>
-        Missing >= many || DropLarger > 0 || Latency.Second - Latency.First >= token;
+    public bool IsPoor(TimeSpan token, int many)
+    {
+        // First and Second are the two parameters of the distribution. For a uniform one, they are its bounds.
+        var jitter = Latency.Second - Latency.First;
+        var dropsLargePackets = DropLarger > 0;
+        return Missing >= many || dropsLargePackets || jitter >= token;
+    }
 
     /// <summary>The approximate number of packets per million that are lost or corrupted.</summary>
     public int Missing => Loss.PerMillion + Corrupt.PerMillion;

@@ -8,6 +8,12 @@ namespace Ocf.Scenarios;
 /// condition and delay, fires once for each repetition, and is finished when its last execution has ended. Each step
 /// has its own stream of random numbers.
 /// </summary>
+/// <remarks>
+/// The methods follow that sequence: <c>Arm</c>, <c>FireWhenTrue</c>, <c>FireAfterDelay</c>, <c>Fire</c>, <c>Run</c>
+/// and <c>Finish</c>. Normally the next step is armed when this one first fires. A verb that "holds up" the scenario,
+/// such as <c>rolling</c>, arms it only when it finishes. <c>Repeat.During</c> is the index of the step during which
+/// this one repeats, or -1.
+/// </remarks>
 internal sealed class StepDriver
 {
     private readonly IScenarioHost _stage;
@@ -32,7 +38,9 @@ internal sealed class StepDriver
             foreach (var step in _steps)
                 if (!step.IsDone)
                     return false;
-            return _stage.IsRecoveryPending?.Invoke() != true;
+            // A finished step may still have to bring nodes back.
+            var isRecoveryPending = _stage.IsRecoveryPending?.Invoke() == true;
+            return !isRecoveryPending;
         }
     }
 
@@ -78,6 +86,7 @@ internal sealed class StepDriver
         else FireAfterDelay(state);
     }
 
+    // The wait also ends if the step is finished meanwhile. Fire then does nothing.
     private void FireWhenTrue(StepState state, Condition condition) =>
         _stage.RunWhen(() => state.IsDone || condition.Holds(_stage.Facts), () => FireAfterDelay(state));
 
@@ -88,8 +97,9 @@ internal sealed class StepDriver
     }
 
     /// <summary>
-    /// Returns the node that <c>$node</c> stands for in a step that waits for a transition. Each event belongs to a
-    /// single node.
+    /// Returns the node that <c>$node</c> stands for in a step that waits for a transition (a moment in a protocol,
+    /// such as a vote). At most one node is in the transition, because each event belongs to a single node. For other
+    /// steps the result is arbitrary and unused.
     /// </summary>
     private NodeId FindNodeInTransition(StepState state)
     {
@@ -129,7 +139,10 @@ internal sealed class StepDriver
         state.FireCount++;
         LastActivity = _stage.Now;
         state.IsLastExecution = repeat is null || repeat.Times == state.FireCount;
-        if (repeat is null || state.RandomSource.Happens(repeat.Chance)) Run(state, node);
+
+        // A repetition that 'chance' skips still counts, and may be the one that finishes the step.
+        var shouldRun = repeat is null || state.RandomSource.Happens(repeat.Chance);
+        if (shouldRun) Run(state, node);
         else if (state is { IsLastExecution: true, ActiveExecutions: 0 }) Finish(state);
         if (state.FireCount == 1) ArmFollowingSteps(state);
         if (!state.IsLastExecution && repeat is not null) ScheduleRepetition(state, repeat, node);
@@ -138,7 +151,8 @@ internal sealed class StepDriver
     private void Run(StepState state, NodeId node)
     {
         state.ActiveExecutions++;
-        _stage.IsRecoveryPending = null; // This step may mean to leave the cluster down.
+        // Stop waiting for an earlier step to bring nodes back, because this step may mean to leave the cluster down.
+        _stage.IsRecoveryPending = null;
         _stage.NotifyChanged();
         _judge.StepRan(state.Step.Index, _stage.Now);
         StepExecution.Start(_stage, state.Step, state.RandomSource, node, OnDone, _judge.RecordDecision);
@@ -189,6 +203,8 @@ internal sealed class StepDriver
         _stage.NotifyChanged();
         _judge.StepDone(state.Step.Index, _stage.Now);
         if (state.Step.Verb.Kind.HoldsUp) Arm(state.Step.Index + 1);
+
+        // The steps that repeat during this one end with it, unless they are in the middle of an execution.
         foreach (var other in _steps)
             if (other is { IsDone: false, ActiveExecutions: 0, Step.Repeat: { } repeat }
                 && repeat.During == state.Step.Index)

@@ -55,6 +55,7 @@ internal sealed class SchemaDescriber(JsonElement root)
             : "";
     }
 
+    /// <summary>Describes an element by its <c>type</c>. Of a list of types, only the first is described.</summary>
     private string Format(JsonElement element, JsonElement type)
     {
         var name = type.ValueKind == JsonValueKind.Array ? type[0].GetString() : type.GetString();
@@ -90,6 +91,7 @@ internal sealed class SchemaDescriber(JsonElement root)
             _undocumented.Enqueue(name);
         }
 
+        // The fault kinds are documented under a heading that is not their definition's name.
         var anchor = name == "faultKind" ? "the-kinds-of-fault-of-a-swarm" : name.ToLowerInvariant();
         return $"[{name}](#{anchor})";
     }

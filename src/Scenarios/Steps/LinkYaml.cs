@@ -52,9 +52,10 @@ internal static class LinkYaml
 
     public static void RejectSelfLink(VerbParseContext reading, YamlNode place, NodeSelector? from, NodeSelector? to)
     {
-        if (from is { Choices: [{ Kind: ChoiceKind.Named, Nodes: { Count: 1 } source }] }
+        var isSameSingleNode = from is { Choices: [{ Kind: ChoiceKind.Named, Nodes: { Count: 1 } source }] }
             && to is { Choices: [{ Kind: ChoiceKind.Named, Nodes: var target }] }
-            && source == target)
+            && source == target;
+        if (isSameSingleNode)
             reading.ReportError(
                 place.Place, Codes.Contradiction, "'from' and 'to' are the same node, and a node always hears itself");
     }

@@ -21,7 +21,8 @@ internal sealed class StepReader(ScenarioReadContext context)
             if (id is null) continue;
             if (Names.CheckReferable(id.Value, "step's id") is { } error)
                 values.Diagnostics.Error(id.Place, Codes.BadName, error);
-            if (ids.IndexOf(id.Value) < ids.Count - 1)
+            var isDuplicate = ids.IndexOf(id.Value) < ids.Count - 1;
+            if (isDuplicate)
                 values.Diagnostics.Error(
                     id.Place, Codes.DuplicateName, $"another step has the id '{id.Value}' already");
         }
@@ -49,6 +50,7 @@ internal sealed class StepReader(ScenarioReadContext context)
             if (context.Values.Mapping(items[i], $"step {i + 1} of 'each'") is not { } reader) continue;
             var after = context.Values.Span(reader.Get("after"), "'after'") ?? SpanDistribution.Zero;
             var verb = new VerbReader(context, inRolling: true).Read(reader);
+            // Getting a key marks it as known. A note is only for the reader of the file.
             reader.Get("note");
             RejectKeysInRollingStep(reader);
             reader.Finish();
@@ -82,6 +84,8 @@ internal sealed class StepReader(ScenarioReadContext context)
         var id = context.Names.Steps[index];
         var stepLabel = id == "" ? $"step {index + 1}" : $"step '{id}'";
         if (context.Values.Mapping(item, stepLabel) is not { } reader) return null;
+
+        // These two calls only validate the keys, and mark them as known.
         context.Values.Scalar(reader.Get("id"), "'id'");
         context.Values.Scalar(reader.Get("note"), "'note'");
         var repeat = ReadRepeat(reader);
@@ -117,7 +121,10 @@ internal sealed class StepReader(ScenarioReadContext context)
                 $"{step.Where} does not say when it runs; give it at, after, when, or during with every");
         var from = ReadWaitBound(step, "from");
         var until = ReadWaitBound(step, "until");
-        if (from is { Kind: DistributionKind.Fixed or DistributionKind.Uniform } && from.First >= until?.High)
+        // For a fixed or uniform time, First is the earliest value. Without 'until', the comparison is false.
+        var beginsAfterEnd =
+            from is { Kind: DistributionKind.Fixed or DistributionKind.Uniform } && from.First >= until?.High;
+        if (beginsAfterEnd)
             context.ReportError(
                 step.Mapping.Place, Codes.Contradiction, $"{step.Where} can never run: 'from' must be before 'until'");
         return new Trigger(at, after ?? SpanDistribution.Zero, when) { From = from, Until = until };
@@ -134,6 +141,7 @@ internal sealed class StepReader(ScenarioReadContext context)
         return context.Values.Span(node, $"'{key}'");
     }
 
+    /// <summary>Reads the keys that make a step repeat. Returns null if the step has none of them.</summary>
     private Repeat? ReadRepeat(MappingReader step)
     {
         var everyNode = step.Get("every");
@@ -159,7 +167,10 @@ internal sealed class StepReader(ScenarioReadContext context)
         if (onceNode is not null && step.Mapping.Find("when") is null)
             context.ReportError(
                 onceNode.Place, Codes.Contradiction, "'once' belongs to 'when'; other steps run once anyway");
-        if ((everyNode ?? timesNode ?? duringNode ?? chanceNode ?? onceNode) is null) return null;
+        var hasRepeatKey = (everyNode ?? timesNode ?? duringNode ?? chanceNode ?? onceNode) is not null;
+        if (!hasRepeatKey) return null;
+
+        // With 'every' or 'once: false', a step repeats without a limit (null) unless 'times' gives one.
         int? defaultTimes = every is null && once ? 1 : null;
         return new Repeat(every, times ?? defaultTimes, during, chance, once);
     }

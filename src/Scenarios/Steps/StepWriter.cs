@@ -44,12 +44,15 @@ internal sealed class StepWriter
         mapping.AddSpan("at", at);
         if (when is not null) mapping.Add("when", MappingBuilder.Quote(when.Text));
         mapping.AddSpan("from", step.Trigger.From).AddSpan("until", step.Trigger.Until);
+
+        // A step needs at least one trigger key, so even a zero 'after' is written if it has no other.
         var hasOtherTrigger = at is not null || when is not null || step.Repeat is { During: >= 0 };
         if (after != SpanDistribution.Zero || !hasOtherTrigger) mapping.AddSpan("after", after);
     }
 
     private void AddRepeat(MappingBuilder mapping, Repeat repeat, bool hasCondition)
     {
+        // These are the defaults of StepReader. Null times means no limit, and a negative During means no such step.
         var defaultTimes = repeat.Every is null && repeat.Once ? 1 : (int?)null;
         var hasOnlyDefaults = repeat is { Every: null, During: < 0, Once: true } && repeat.Chance == Probability.Always;
         // A repeat with only default values still needs one key, or it would be read back as no repeat. That key is

@@ -7,6 +7,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <param name="name">The verb's name, for error messages.</param>
 /// <param name="duration">The value of the step's <c>for</c> key.</param>
+/// <param name="inRolling">The step is inside <c>rolling</c>, whose current node is <c>$node</c>.</param>
 /// <param name="waitsForTransition">The step waits for a transition, whose node is <c>$node</c>.</param>
 internal sealed class VerbParseContext(
     ScenarioReadContext context, string name, bool inRolling, SpanDistribution? duration,
@@ -49,6 +50,7 @@ internal sealed class VerbParseContext(
         if (value is not YamlMapping) return ReadNodes(value) is { } selector ? createVerb(selector, null) : null;
         if (ReadMapping(value) is not { } target) return null;
         var nodes = ReadNodes(target.Require("node"), "'node'");
+        // Create the verb even if the nodes are invalid, so that errors in the further keys are reported too.
         var verb = createVerb(nodes ?? NodeSelector.All, target);
         ReadFor(target);
         target.MarkUnsupported("version");
@@ -61,6 +63,7 @@ internal sealed class VerbParseContext(
     {
         if (ReadMapping(value) is not { } mapping) return null;
         var nodes = ReadNodes(mapping.Require("node"), "'node'");
+        // Create the verb even if the nodes are invalid, so that errors in the further keys are reported too.
         var verb = createVerb(nodes ?? NodeSelector.All, mapping);
         mapping.Finish();
         return nodes is null ? null : verb;

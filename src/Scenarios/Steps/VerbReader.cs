@@ -23,6 +23,7 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
                 + $"steps of it");
         if (RejectUnsupportedVerbs(step) || verbEntries.Count > 1)
         {
+            // Mark 'for' as known, so that it causes no second error.
             step.Get("for");
             return null;
         }
@@ -67,6 +68,7 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
         return null;
     }
 
+    /// <summary>Checks that the step has a <c>for</c> key if its verb needs one, and none if it forbids it.</summary>
     private void ValidateForKey(
         MappingReader step, YamlScalar key, VerbKind kind, SpanDistribution? duration, Verb? parsedVerb)
     {

@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 /// cluster has settled.
 /// </summary>
 /// <remarks>
-/// In each <c>RecentCauseTracker</c>, <c>InForce</c> has the nodes to which a command applies now, and <c>Nodes</c>
+/// In each <c>RecentCauseTracker</c>, <c>Active</c> has the nodes to which a command applies now, and <c>Nodes</c>
 /// also those to which it recently did. <c>Mark</c> adds nodes as recent only. A time of -1 means never.
 /// </remarks>
 internal sealed class CommandHistory(SettlingTracker settling)
@@ -24,9 +24,13 @@ internal sealed class CommandHistory(SettlingTracker settling)
     private readonly RecentCauseTracker _standby = new(settling);
     private readonly RecentCauseTracker _locked = new(settling);
     private readonly RecentCauseTracker _diskFull = new(settling);
+
+    // The nodes whose removal from the cluster is in progress.
     private readonly RecentCauseTracker _draining = new(settling);
     private readonly RecentCauseTracker _leaving = new(settling);
     private readonly RecentCauseTracker _inMaintenance = new(settling);
+
+    // The nodes that may have become available again, such as by the end of a standby.
     private readonly RecentCauseTracker _freed = new(settling);
 
     // The pending leaves, each with the incarnation that was asked to leave.
@@ -34,6 +38,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
 
     // The moves and bans that have yet to expire, each with its expiry date.
     private readonly List<(int Group, long Until)> _expiringCommands = [];
+
+    // The indexes of the groups that are unmanaged now.
     private readonly HashSet<int> _unmanaged = [];
 
     public bool IsAnyUnmanaged => _unmanaged.Count > 0;
@@ -43,6 +49,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     {
         get
         {
+            // A recently full disk counts as a change that is still going on.
             var last = _diskFull.Nodes.IsEmpty ? -1 : settling.Now;
             foreach (var group in _groups) last = Math.Max(last, group.ChangedAt);
             return last;
@@ -120,6 +127,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
                 commands.Disabled.SetActive(action == OperatorAction.Disable ? all : NodeSet.Empty);
                 break;
             case OperatorAction.Restart or OperatorAction.Reload:
+                // These stop the group only for a moment.
                 commands.Disabled.Mark(all);
                 break;
             case OperatorAction.Ban:
@@ -146,7 +154,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
                 commands.ManagedAt = settling.Now;
                 break;
             default:
-                // A cleanup also frees a node that the failure has put in standby.
+                // Any other command, such as a cleanup, may free a node that a failure has put in standby.
                 _freed.Mark(all);
                 break;
         }
@@ -201,6 +209,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
             var (mayBeOver, isOver) = truth.GetExpiryState(group, expiresAt);
             if (mayBeOver) GetGroupCommands(group).ChangedAt = settling.Now;
             if (!isOver) continue;
+
+            // End the move, unless a later move with another expiry date has replaced it.
             if (GetGroupCommands(group).MoveExpiresAt == expiresAt)
                 GetGroupCommands(group).Moved.SetActive(NodeSet.Empty);
             _expiringCommands.RemoveAt(i);
@@ -216,16 +226,21 @@ internal sealed class CommandHistory(SettlingTracker settling)
     /// <summary>For each kind of command about one group, the nodes that it makes the group leave.</summary>
     private sealed class GroupCommands(SettlingTracker settling)
     {
+        /// <summary>The nodes on which a disable, a restart, a reload or an edit stops the group.</summary>
         public RecentCauseTracker Disabled { get; } = new(settling);
 
         public RecentCauseTracker Banned { get; } = new(settling);
 
+        /// <summary>All nodes except the target of a move or a switchover.</summary>
         public RecentCauseTracker Moved { get; } = new(settling);
 
+        /// <summary>The nodes to which an edit has made the group prefer another node.</summary>
         public RecentCauseTracker Unpreferred { get; } = new(settling);
 
+        /// <summary>The date at which the last move expires; zero if it does not.</summary>
         public long MoveExpiresAt { get; set; }
 
+        /// <summary>When a <c>manage</c> command last returned the group to the cluster's control.</summary>
         public long ManagedAt { get; set; } = -1;
 
         public long ChangedAt { get; set; } = -1;

@@ -7,6 +7,8 @@ namespace Ocf.Scenarios;
 public sealed class ExemptionLog
 {
     private readonly List<(string? Invariant, Exemption Exemption)> _granted = [];
+
+    // By invariant id: the name of the last exemption that it requested although the scenario allows it none.
     private readonly Dictionary<string, string> _refused = [];
     private readonly List<(string? Invariant, string Part)> _uncheckedParts = [];
 
@@ -20,7 +22,8 @@ public sealed class ExemptionLog
     internal bool DeniesAll { get; set; }
 
     /// <summary>
-    /// The id of the invariant that no longer gets exemptions for awaiting an operator, because an operator has come.
+    /// The id of the invariant for which the simulated operator has intervened; null if there is none. That invariant
+    /// no longer gets the exemptions that excuse waiting for an operator.
     /// </summary>
     internal string? InvariantServedByOperator { get; set; }
 
@@ -28,6 +31,7 @@ public sealed class ExemptionLog
 
     internal CommandHistory Commands => field ??= new CommandHistory(Settling);
 
+    /// <summary>Tracks which nodes' copies of the replicated state may be behind.</summary>
     internal ReplicaLagTracker Copies => field ??= new ReplicaLagTracker(Settling);
 
     internal QuorumHistory Quorums => field ??= new QuorumHistory(Copies);
@@ -86,7 +90,8 @@ public sealed class ExemptionLog
     }
 
     /// <summary>
-    /// The last exemption that the invariant would have got, if it were not <see cref="InvariantsWithoutExemptions"/>.
+    /// Returns the last exemption that was refused to the invariant because it is one of
+    /// <see cref="InvariantsWithoutExemptions"/>; null if there is none.
     /// </summary>
     internal string? GetRefusedExemption(string invariant) => _refused.GetValueOrDefault(invariant);
 

@@ -10,6 +10,11 @@ namespace Ocf.Scenarios;
 /// with them. No two clients may hold conflicting locks, the fencing tokens of writers must grow, and a lock value that
 /// is not marked stale must be that of the last writer.
 /// </summary>
+/// <remarks>
+/// A lock can carry a value, which its sole writer sets. The clients write growing numbers, so a higher value is a
+/// newer one. A client on a frozen node (<see cref="MayRevokeLate"/>) may not know yet that it has lost its lock, so
+/// its conflicts and outdated grants are exempt.
+/// </remarks>
 public sealed class LockLedger(ClusterConfiguration cluster)
 {
     private readonly Dictionary<string, LockState> _locks = [];
@@ -45,26 +50,28 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     {
         var state = GetOrAddLock(name);
         var holder = RecordHolder(name, program, node, told.Mode, range);
-        // A frozen node may deliver an old grant, and cannot keep a value alive.
-        state.MayHaveLostValue |= state.Holders.TrueForAll(each => each == holder || MayRevokeLate(each.Node))
-            && state.Holders.Count > 1;
+        // If all other holders are on frozen nodes, they may have lost the lock already, and the value with it.
+        var areAllOthersFrozen = state.Holders.TrueForAll(each => each == holder || MayRevokeLate(each.Node));
+        state.MayHaveLostValue |= areAllOthersFrozen && state.Holders.Count > 1;
         // Writers of other ranges hold other tokens at the same time, and range locks have no value.
         if (range is not null) return;
+
+        // Unless the holder excludes writers, the value may have changed by the time the client receives it.
         var isValueReliable =
             !told.Value.IsStale && holder.Rights.ConflictsWith(LockRights.ForMode(LockMode.ProtectedWrite));
+        var hasOldToken = holder.Rights.IsSoleWriter && told.Token <= state.LastToken;
         if (MayRevokeLate(node))
         {
-            var isOld = (holder.Rights.IsSoleWriter && told.Token <= state.LastToken)
-                || (isValueReliable && !state.Allows(DecodeValue(told.Value.Content)));
+            // A frozen node may deliver an old grant, so its token and value are not recorded.
+            var isOld = hasOldToken || (isValueReliable && !state.Allows(DecodeValue(told.Value.Content)));
             if (isOld && !TryExemptFrozenNode())
                 Blame($"a client on {GetNodeName(holder)} gets '{name}' with an old token or value");
             return;
         }
 
-        if (holder.Rights.IsSoleWriter && told.Token <= state.LastToken && !TryExemptUnfencedPair())
+        if (hasOldToken && !TryExemptUnfencedPair())
             Blame($"a client on {GetNodeName(holder)} gets '{name}' with token {told.Token} after {state.LastToken}");
         if (holder.Rights.IsSoleWriter) state.LastToken = told.Token;
-        // With a concurrent writer, the value may have changed by the time the client receives it.
         if (!isValueReliable) return;
         var value = DecodeValue(told.Value.Content);
         if (!state.TryAcceptValue(value) && !TryExemptUnfencedPair())
@@ -95,7 +102,8 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     public void Wrote(string name, long value)
     {
         var state = GetOrAddLock(name);
-        if (!state.Holders.Exists(each => each.PendingValue == value && MayRevokeLate(each.Node))) state.Write(value);
+        var isWriterFrozen = state.Holders.Exists(each => each.PendingValue == value && MayRevokeLate(each.Node));
+        if (!isWriterFrozen) state.Write(value);
     }
 
     /// <summary>Records that a client no longer holds the lock.</summary>
@@ -106,9 +114,12 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         if (state.Holders.Find(each => each.Client == program) is not { } holder) return;
         state.Holders.Remove(holder);
         var wasUncleanWholeLock = !isClean && holder.Range is null && !MayRevokeLate(holder.Node);
-        // Another client may have read the value before its writer received the confirmation.
-        state.IsValueInvalidated |=
-            wasUncleanWholeLock && (holder.Rights.IsSoleWriter || holder.PendingValue > state.Value);
+        // A pending value that is not newer than the stored one has taken effect: another client has read it before
+        // its writer received the confirmation.
+        var mayHaveUnfinishedWrite = holder.Rights.IsSoleWriter || holder.PendingValue > state.Value;
+        state.IsValueInvalidated |= wasUncleanWholeLock && mayHaveUnfinishedWrite;
+
+        // The value lives only while somebody holds the lock, and holders on frozen nodes may have lost it.
         state.MayHaveLostValue |= state.Holders.TrueForAll(each => MayRevokeLate(each.Node));
     }
 
@@ -160,6 +171,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     private static long DecodeValue(Payload value) =>
         value == default ? 0 : ~BinaryPrimitives.ReadInt64BigEndian(value.Bytes.Span);
 
+    // A null range is the whole lock.
     private static bool Overlap(LockRange? left, LockRange? right) =>
         left is null || right is null || Math.Max(left.First, right.First) <= Math.Min(left.Last, right.Last);
 

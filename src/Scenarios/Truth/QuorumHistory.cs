@@ -7,6 +7,11 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Tracks the history of quorate views, disk replacements and rollbacks in a run, as far as exemptions depend on it.
 /// </summary>
+/// <remarks>
+/// A view's <c>Newcomers</c> are the members whose stores were empty or rolled back. Its <c>WentBack</c> are those
+/// whose rollback a peer has noticed. A primary view is a set of nodes that had quorum in a process group with dynamic
+/// voting. Disks are numbered for each node, from 0 for its original one.
+/// </remarks>
 internal sealed class QuorumHistory(ReplicaLagTracker copies)
 {
     private readonly RollbackDetectionTracker _rollbackDetection = new();
@@ -22,9 +27,10 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     // They still remember the primary views of process groups from that snapshot.
     private NodeSet _withOldPrimaries;
 
-    // The nodes that have had quorum on their current disks, and the subset whose cluster was then founded again
-    // without them.
+    // The nodes that have had quorum on their current disks.
     private NodeSet _withData;
+
+    // The nodes of _withData that had been removed from the cluster when all other nodes founded it again.
     private NodeSet _leftOutOfRefounding;
 
     // The nodes that the last recovery declared lost, and that still have the disks of that time.
@@ -165,15 +171,22 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
             }
 
             TrackDiskDependence(truth, view);
-            HaveLostNodesServed |= _declaredLost.Contains(view.Nodes) && (truth.Cluster.MemberNodes - _declaredLost)
-                .Where(other => truth.IsUp(other) && truth.AreInContact(node, other)).IsEmpty;
+            HaveLostNodesServed |= _declaredLost.Contains(view.Nodes) && !ReachesRecoveredNode(truth, node);
         }
 
         if (quorate.Count == 1) _soleSurvivors |= quorate;
+
+        // A node that was left out of the second founding has been added again, with the first cluster's data.
         WasFoundedAgain |= _leftOutOfRefounding.Overlaps(truth.Cluster.MemberNodes - truth.RemovedNodes);
         Joined -= truth.RemovedNodes;
         HadQuorum &= Joined;
     }
+
+    /// <summary>Returns whether the node is in contact with a running member that the last recovery has kept.</summary>
+    private bool ReachesRecoveredNode(ITruth truth, NodeId node) =>
+        !(truth.Cluster.MemberNodes - _declaredLost)
+            .Where(other => truth.IsUp(other) && truth.AreInContact(node, other))
+            .IsEmpty;
 
     /// <summary>
     /// Updates the state of a rolled-back node from its view. With a snapshot from before its first quorum, a node is a
@@ -183,6 +196,9 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     {
         if (view.WentBack.Contains(node)) _withOldPrimaries -= node;
         if (!_rolledBack.Contains(node) || !IsRollbackDetectable(view, node)) return;
+
+        // The node counts as a newcomer only because its snapshot is that old, and not because a peer has noticed the
+        // rollback. It stays in _rolledBack until it has quorum.
         var keepsPrimaries = (view.Newcomers - view.WentBack).Contains(node);
         if (keepsPrimaries && !truth.Quorate(node)) return;
         _rolledBack -= node;
@@ -211,11 +227,18 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
         var cluster = truth.Cluster;
         var hasOnlyNewcomers = view.Newcomers == view.Nodes;
         var hasAllMembers = view.Nodes.Contains(cluster.MemberNodes - truth.RemovedNodes);
-        if (hasOnlyNewcomers && hasAllMembers) _leftOutOfRefounding |= _withData - view.Nodes;
         if (hasAllMembers)
+        {
+            if (hasOnlyNewcomers) _leftOutOfRefounding |= _withData - view.Nodes;
             copies.HasLostMajority |= hasOnlyNewcomers || VoteMajority.IsHeldBy(view.Newcomers, cluster);
+        }
         else if (hasOnlyNewcomers)
-            WasFoundedAgain |= view.Level < FeatureLevel.Identity
-                || truth is not IServiceTruth exact || view.Nodes.Where(exact.HasEvidenceOfCluster).IsEmpty;
+        {
+            // Some of the nodes have founded the cluster again, unless one of them could know that it exists.
+            var couldKnowOfCluster = view.Level >= FeatureLevel.Identity
+                && truth is IServiceTruth exact
+                && !view.Nodes.Where(exact.HasEvidenceOfCluster).IsEmpty;
+            WasFoundedAgain |= !couldKnowOfCluster;
+        }
     }
 }

@@ -19,8 +19,10 @@ internal sealed class QuorumOracle(ITruth truth)
     /// </summary>
     private const int LinkRecoveryJoinIntervals = 64;
 
-    // The last settled view and the quorate views after it, and the cluster files in force since then.
+    // The last settled view, and the quorate views after it.
     private readonly List<View> _views = [];
+
+    // The cluster files whose rules may be in force, oldest first. The last is the current one.
     private readonly List<ClusterConfiguration> _files =
         [.. (truth as IServiceTruth)?.Configurations.SkipLast(1) ?? [], truth.Cluster];
 
@@ -29,6 +31,8 @@ internal sealed class QuorumOracle(ITruth truth)
 
     // The current quorate view, if no fault affects it ("calm"). It settles once it has stayed calm for long enough.
     private (View View, long Since)? _faultFreeView;
+
+    // The last settled view, and since when it had been calm; null until one has settled.
     private (View View, long Since)? _settledView;
 
     // The revision of the cluster file at the last check.
@@ -61,6 +65,7 @@ internal sealed class QuorumOracle(ITruth truth)
     /// <summary>The cluster files whose quorum rules some member may still be using.</summary>
     public IReadOnlyList<ClusterConfiguration> Files => _files;
 
+    /// <summary>Tracks the deciding votes that views have handed over to some of their members.</summary>
     public VoteHandoverTracker Handovers { get; } = new();
 
     private IWitnessTruth? Witness => (truth as IServiceTruth)?.Witness;
@@ -71,19 +76,23 @@ internal sealed class QuorumOracle(ITruth truth)
     public void Update()
     {
         if (_faultFreeView is { } calm && truth.Now - calm.Since >= GetSettlingTime(_files[^1]).Ticks) Settle(calm);
-        if (_files[^1].Agreed != truth.Cluster.Agreed) _files.Add(truth.Cluster);
+        var hasNewRevision = _files[^1].Agreed != truth.Cluster.Agreed;
+        if (hasNewRevision) _files.Add(truth.Cluster);
         if (_settledView is not null && IsReinstalled()) ResetAfterReinstall();
         foreach (var node in Members)
             if (truth.Quorate(node) && truth.ViewOf(node) is { } view && IsNewView(view))
                 _views.Add(view);
-        HasLostWriteQuorum |= _grantCountAtReinstall is not null || _views.Exists(HasLostQuorumOfDisks);
+        var wasReinstalled = _grantCountAtReinstall is not null;
+        HasLostWriteQuorum |= wasReinstalled || _views.Exists(HasLostQuorumOfDisks);
 
+        // The calm time starts again with another view, a new cluster file, or a change in the witness's faults.
         var faultFreeView = _views.FindLast(view => IsQuorateOnAllMembers(view) && IsHealthy(view.Nodes));
         if (faultFreeView is null) _faultFreeView = null;
         else if (!ReferenceEquals(faultFreeView, _faultFreeView?.View) || HasFileOrWitnessChanged())
             _faultFreeView = (faultFreeView, truth.Now);
         var up = Members.Where(truth.IsUp);
-        Survivors = Survivors.Contains(up) && IsHealthy(up) && !HasFileOrWitnessChanged() ? up : NodeSet.Empty;
+        var haveNodesOnlyDied = Survivors.Contains(up) && IsHealthy(up) && !HasFileOrWitnessChanged();
+        Survivors = haveNodesOnlyDied ? up : NodeSet.Empty;
         _revision = truth.Cluster.Agreed.Number;
     }
 
@@ -92,6 +101,9 @@ internal sealed class QuorumOracle(ITruth truth)
     /// </summary>
     public void OnRecovered(NodeSet lost) => HasLostWriteQuorum |= _views.Exists(view => lost.Contains(view.Nodes));
 
+    /// <summary>
+    /// Records that the cluster has settled with a complete log, so that no commit was lost, unless by a reinstall.
+    /// </summary>
     public void OnLogIntact() => HasLostWriteQuorum = _grantCountAtReinstall is not null;
 
     /// <summary>Whether these nodes must get quorum in a view of their own, unless a rival gets it first.</summary>
@@ -110,8 +122,11 @@ internal sealed class QuorumOracle(ITruth truth)
         view.Nodes.Where(node => truth.Quorate(node) && truth.ViewOf(node)?.Id == view.Id) == view.Nodes;
 
     /// <summary>Returns whether the view is not recorded yet, and is no older than the settled view.</summary>
-    private bool IsNewView(View view) => !(view.Id.Packed < _settledView?.View.Id.Packed)
-        && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes);
+    private bool IsNewView(View view) =>
+        !IsOlderThanSettledView(view) && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes);
+
+    private bool IsOlderThanSettledView(View view) =>
+        _settledView is { } settled && view.Id.Packed < settled.View.Id.Packed;
 
     private bool HasFileOrWitnessChanged() =>
         _revision != truth.Cluster.Agreed.Number || Witness?.LastFaultChangeAt == truth.Now;
@@ -124,7 +139,7 @@ internal sealed class QuorumOracle(ITruth truth)
     {
         foreach (var node in Members)
             if (truth.Quorate(node) && truth.ViewOf(node) is { } view && view.Newcomers == view.Nodes
-                && view.Id.Packed < _settledView?.View.Id.Packed)
+                && IsOlderThanSettledView(view))
                 return _views.TrueForAll(each => GetNodesWithReplacedDisks(each) == each.Nodes);
         return false;
     }
@@ -200,12 +215,18 @@ internal sealed class QuorumOracle(ITruth truth)
         var rules = file.Quorum;
         var nodesWithSettledDisks = GetNodesWithSettledDisks(nodes);
         if (rules.TwoNode) return nodes.Contains(file.MemberNodes);
+
+        // A new cluster with zones counts a plain majority at first, so the nodes need that too.
         if (IsFounding && VoteMajority.HasZones(file) && VoteMajority.CountVoteMargin(nodes, file.AllNodes, file) <= 0)
             return false;
         if (rules.LastManStanding is not null)
             return WinsLastManStanding(_settledView is null ? nodes : nodesWithSettledDisks, file);
+
+        // With the algorithm lms ("last man standing"), the arbiter decides whatever the votes are.
         if (rules.Device is { Algorithm: DeviceAlgorithm.Lms }) return WinsWitnessVote(nodes, file);
         if (VoteMajority.IsHeldBy(nodes, file)) return true;
+
+        // A tie is broken by a plug-in, or else by the witness or auto-tie-breaker.
         var isTie = VoteMajority.CompareToRest(nodesWithSettledDisks, file) == 0;
         if (!isTie) return false;
         var plugInLead = GetPlugInMargin(nodesWithSettledDisks, file.MemberNodes, file);
@@ -219,13 +240,18 @@ internal sealed class QuorumOracle(ITruth truth)
     /// </summary>
     private bool WinsLastManStanding(NodeSet nodes, ClusterConfiguration file)
     {
+        // Until a view has settled under the current file, any configured member may still be a voter.
         var possibleVoters = _settledView is null || _files.Count > 1 ? file.MemberNodes : NodeSet.Empty;
         foreach (var view in _views) possibleVoters |= view.Nodes;
 
-        // Without a tie-breaker, two members keep an absent third voter.
-        if (_settledView is { View.Nodes: var settled } && file.Quorum.AutoTieBreaker is null
+        // Without a tie-breaker, the electorate does not shrink to two votes: two members keep an absent third voter,
+        // which may be any configured member. The margin of a set over itself is its number of votes.
+        var mayKeepAbsentVoter = _settledView is { View.Nodes: var settled }
+            && file.Quorum.AutoTieBreaker is null
             && !nodes.Contains(possibleVoters)
-            && VoteMajority.CountVoteMargin(settled, settled, file) <= 2) possibleVoters |= file.MemberNodes;
+            && VoteMajority.CountVoteMargin(settled, settled, file) <= 2;
+        if (mayKeepAbsentVoter) possibleVoters |= file.MemberNodes;
+
         // Assume the worst case, in which every possible voter outside these nodes counts against them.
         var electorates = _views.Select(view => view.Nodes).Append(possibleVoters)
             .Select(voters => voters | (possibleVoters - nodes));
@@ -241,6 +267,10 @@ internal sealed class QuorumOracle(ITruth truth)
     private int GetPlugInMargin(NodeSet nodes, NodeSet voters, ClusterConfiguration file) =>
         Math.Min(VoteMajority.GetPlugInTiePreference(nodes, voters, file), _settledView is null ? 0 : 1);
 
+    /// <summary>
+    /// Returns whether the nodes must win by <c>auto-tie-breaker</c>. For each view that may have set the electorate,
+    /// they need its tie-breaking node, with the disk that it had then.
+    /// </summary>
     private bool WinsTieBreak(NodeSet nodes, ClusterConfiguration file) => _settledView is not null
         && Handovers.AllowsToWin(nodes, file)
         && _views.TrueForAll(view =>
@@ -257,6 +287,7 @@ internal sealed class QuorumOracle(ITruth truth)
         if (nodes.Where(witness.IsReachableFrom) != nodes) return false;
         if (!_views.TrueForAll(view => view.Nodes.Overlaps(nodesWithSettledDisks))) return false;
         // Each vote that the witness has given since the settled view must have gone to a view with one of these nodes.
+        // Votes from before a reinstall do not count, and neither do those that a clone of a node has wrongly got.
         return witness.Grants.Skip(_grantCountAtReinstall ?? 0).Except(witness.StolenGrants).All(
             grant => grant.View.Packed <= settled.Id.Packed || grant.Members.Overlaps(nodesWithSettledDisks));
     }

@@ -7,6 +7,11 @@ namespace Ocf.Scenarios;
 /// Tracks which nodes may lack part of the replicated state, based on their disks, their views and the entries that
 /// they have applied. A node's own report is ignored, because a node that waits for no reason would report the same.
 /// </summary>
+/// <remarks>
+/// A node falls behind when it joins others with an empty or rolled-back disk, or meets its peer in a pair. It has
+/// caught up once it applies a log entry of its own view. Until its disk has persisted that, a restart would put it
+/// behind again. So <see cref="MayBeBehind"/> covers both phases, and <c>IsBehind</c> only the first.
+/// </remarks>
 internal sealed class ReplicaLagTracker(SettlingTracker settling)
 {
     private const int MaxNodes = 64;
@@ -14,7 +19,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     // For each node, the last incarnation in which it applied an entry of its own view.
     private readonly int[] _caughtUpIncarnation = new int[MaxNodes];
 
-    // For each node, since when its disk has been able to persist that it has caught up.
+    // For each node, since when its disk has been able to persist that it has caught up; null while it has not.
     private readonly long?[] _persistingSince = new long?[MaxNodes];
 
     // The nodes that would be behind after a restart, because their disks may not yet record that they caught up.
@@ -45,8 +50,8 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     public bool HasUnnoticedRollback { get; set; }
 
     /// <summary>
-    /// Whether no node has ever applied a later entry than the one applied last, so that invariant S6 has seen any lost
-    /// commit.
+    /// Whether the log entry that was applied last is the furthest that any node has ever applied. Invariant S6 would
+    /// then have noticed any lost commit.
     /// </summary>
     public bool IsLogComplete { get; set; }
 
@@ -75,6 +80,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     public bool Update(ITruth truth)
     {
         var hasSettled = _lastHorizon != settling.FullyHealthyHorizon;
+        // Without exact facts, catching up cannot be observed, so settling stands in for it.
         if (hasSettled && truth is not IExactTruth) _behind = NodeSet.Empty;
         var isIntact = hasSettled && IsLogComplete && !IsDamaged;
         if (isIntact)
@@ -108,13 +114,18 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         if (truth.ViewOf(node) is not { } view) return false;
         var nodes = view.Nodes;
         var expectedWinners = truth.Exemptions.Quorums.ExpectedWinners;
-        if (nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes)
-            || expectedWinners?.MustGetQuorum(expectedWinners.GetNodesWithSettledDisks(nodes)) == true)
-            return false;
+        var hasAllMembers = nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes);
+        if (hasAllMembers) return false;
+        var winsByQuorumRule = expectedWinners?.MustGetQuorum(expectedWinners.GetNodesWithSettledDisks(nodes)) == true;
+        if (winsByQuorumRule) return false;
         var behind = nodes.Where(each => IsBehind(truth, each));
-        return !nodes.Contains(view.Required) || HasStartedAlone(truth, node)
-            || (!behind.IsEmpty
-                && (expectedWinners is not null || !VoteMajority.IsHeldBy(nodes - behind, truth.Cluster)));
+
+        // While the option two-node is being changed, a view has quorum only with certain required nodes.
+        if (!nodes.Contains(view.Required) || HasStartedAlone(truth, node)) return true;
+        if (behind.IsEmpty) return false;
+
+        // Under quorum rules, the partition was not found to win above. Otherwise the others must be a majority.
+        return expectedWinners is not null || !VoteMajority.IsHeldBy(nodes - behind, truth.Cluster);
     }
 
     /// <summary>
@@ -122,11 +133,16 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     /// so it commits nothing until an operator confirms. See the scenario
     /// a-pair-without-fencing-promotes-nothing-on-one-node.
     /// </summary>
-    private bool HasStartedAlone(ITruth truth, NodeId node) =>
-        (truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false }
-            || IsPairWithoutStartupFencing(truth))
-        && truth is IExactTruth exact && _caughtUpIncarnation[node.Index] != exact.LifeOf(node)
-        && (truth.Cluster.MemberNodes & truth.Fencing.ConfirmedByOperator).Where(truth.Fenced).IsEmpty;
+    private bool HasStartedAlone(ITruth truth, NodeId node)
+    {
+        var isUnfencedPair = truth.Cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: false }
+            || IsPairWithoutStartupFencing(truth);
+        if (!isUnfencedPair || truth is not IExactTruth exact) return false;
+        var hasCaughtUpSinceStart = _caughtUpIncarnation[node.Index] == exact.LifeOf(node);
+        if (hasCaughtUpSinceStart) return false;
+        var confirmedOff = (truth.Cluster.MemberNodes & truth.Fencing.ConfirmedByOperator).Where(truth.Fenced);
+        return confirmedOff.IsEmpty;
+    }
 
     /// <summary>
     /// Returns whether a pair runs without <c>startup-fencing</c> and no node is fenced. A lone node then waits as it
@@ -136,6 +152,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         truth.Cluster is { Quorum.TwoNode: true, Properties.StartupFencing: false }
         && truth.Cluster.MemberNodes.Where(truth.Fenced).IsEmpty;
 
+    /// <summary>Returns whether the node has fallen behind, and is not known to have caught up since.</summary>
     private bool IsBehind(ITruth truth, NodeId node) =>
         _behind.Contains(node) && _caughtUpIncarnation[node.Index] != (truth as IExactTruth)?.LifeOf(node);
 
@@ -143,13 +160,15 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     {
         var (node, incarnation, view) = installed;
         var hasCaughtUp = truth is IExactTruth && _caughtUpIncarnation[node.Index] == incarnation;
-        if (hasCaughtUp || view.Newcomers == view.Nodes) return;
+        var isFoundingView = view.Newcomers == view.Nodes;
+        if (hasCaughtUp || isFoundingView) return;
         var meetsPeer = view.Members.Count > 1 && truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster);
         if (meetsPeer || view.Newcomers.Contains(node)) _behind += node;
     }
 
     private void TrackCatchUps(IExactTruth truth)
     {
+        // An entry's term is the id of the view in which it was written. A fetched snapshot does not count.
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i] is (var node, StateApplied { IsFetched: false } applied)
                 && applied.At.Term == truth.ViewOf(node)?.Id.Packed)

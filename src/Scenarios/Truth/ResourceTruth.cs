@@ -14,6 +14,9 @@ public readonly record struct BegunStart(NodeId Node, NodeSet Others);
 /// The true state of one resource, independent of what the cluster believes: where it is active, where it may still be
 /// running, and where it has failed. The test environment updates it, and checkers read it.
 /// </summary>
+/// <remarks>
+/// The promoted role of a resource has an instance of its own, in which a start is a promotion and a stop a demotion.
+/// </remarks>
 public sealed class ResourceTruth(int nodes)
 {
     /// <summary>Only this many of the latest intervals are kept.</summary>
@@ -25,7 +28,7 @@ public sealed class ResourceTruth(int nodes)
     private readonly List<ActiveInterval> _intervals = [];
 
     // By node index: the daemon's incarnation and the machine's boot in which an action last failed, the number of
-    // failures in that boot, and the boot in which a failure last banned the resource.
+    // failures in that boot, and the boot in which a failure last banned the resource. Zero means never.
     private readonly int[] _failedInIncarnation = new int[nodes];
     private readonly int[] _failedInBoot = new int[nodes];
     private readonly int[] _failureCountInBoot = new int[nodes];
@@ -35,6 +38,8 @@ public sealed class ResourceTruth(int nodes)
     // When the current outage began (-1 if there is none), and the total length of the earlier ones, in ticks.
     private long _outageStartedAt = -1;
     private long _pastOutageTicks;
+
+    // Like MayRunOn, but including the nodes that have lost their storage.
     private NodeSet _mayRunOn;
     private NodeSet _withoutStorage;
 
@@ -180,6 +185,8 @@ public sealed class ResourceTruth(int nodes)
 
     public void StartBegins(NodeId node)
     {
+        // A start without storage can do no harm. An instance that was started outside the cluster's control does not
+        // count among the others.
         if (!_withoutStorage.Contains(node)) _starting.Add(new BegunStart(node, MayRunOn - StartedExternallyOn - node));
         StartedOn += node;
         _mayRunOn += node;
@@ -308,6 +315,7 @@ public sealed class ResourceTruth(int nodes)
         _starting.Clear();
         Stopping = NodeSet.Empty;
         NewlyFailedOn = NodeSet.Empty;
+        // A migration counts as a disturbance only from now on, so that it cannot be its own cause.
         if (_hasMigrated) IsDisturbed = true;
         _hasMigrated = false;
     }

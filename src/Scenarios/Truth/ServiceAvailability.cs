@@ -19,8 +19,12 @@ internal sealed class ServiceAvailability
     private ITruth? _truth;
     private ClusterConfiguration? _cluster;
     private ServiceCatalog? _catalog;
+
+    // The services that need the distributed lock manager (DLM), and the model of the nodes on which it grants locks.
     private ClientService[] _dlmServices = [];
     private KernelDlmModel? _locks;
+
+    // The nodes that clients reach, including those that hang.
     private NodeSet _connected;
 
     public IReadOnlyList<ClientService> Services => _catalog?.All ?? [];
@@ -69,6 +73,7 @@ internal sealed class ServiceAvailability
     /// <summary>The outages of a service that began at this time or later, in ticks.</summary>
     public (long From, long Until)[] GetOutagesSince(string service, long time)
     {
+        // An estimated start is earlier than the recorded one, but must not reach into the previous outage.
         var outages = GetHistory(service).GetOutages(Truth.Now).Where(each => each.From >= time).ToArray();
         for (var i = 0; i < outages.Length; i++)
             outages[i].From = Math.Max(EstimateRealOutageStart(outages[i].From), i == 0 ? 0 : outages[i - 1].Until);
@@ -76,6 +81,7 @@ internal sealed class ServiceAvailability
     }
 
     /// <summary>Returns the nodes on which clients could use the part now, ignoring its dependencies.</summary>
+    /// <remarks>A part is the leading members of a group, which must all run on one node in some role.</remarks>
     public NodeSet GetServingNodes(GroupPrefix part)
     {
         var nodes = Responsive;
@@ -106,7 +112,8 @@ internal sealed class ServiceAvailability
             var dependency = replica.Dependencies[i];
             var providers = NodeSet.Empty;
             for (var j = 0; j < dependency.AnyOf.Count; j++) providers |= GetServingNodes(dependency.AnyOf[j]);
-            // A local dependency must run on the serving node. Any other must only run somewhere.
+            // A local dependency must run on the serving node. Any other must only run somewhere, so it removes all
+            // nodes if it runs nowhere, and otherwise none.
             if (dependency.IsLocal || providers.IsEmpty) nodes &= providers;
         }
 
@@ -120,7 +127,7 @@ internal sealed class ServiceAvailability
         if (service.UsesDlm && _locks is not null) nodes = nodes.Where(_locks.GrantsLocksOn);
         if (service.Addresses.Count == 0) return nodes;
 
-        // The addresses of a clone may be on different nodes.
+        // Each address must be on some serving node. The addresses of a clone may be on different nodes.
         var addressHolders = NodeSet.Empty;
         foreach (var address in service.Addresses)
         {
@@ -178,6 +185,8 @@ internal sealed class ServiceAvailability
         var request = entries.LastOrDefault(each =>
             each.Kind == FencingKind.Asked && each.By == powerCut.By && each.Target == powerCut.Target
                 && each.Time <= from);
+
+        // The agent sleeps for this time before it switches the node off.
         var delay = Truth.Cluster.Fencing.Where(each => each.Targets.Contains(powerCut.Target))
             .Max(each => each.AgentDelay);
         return request is null ? from : Math.Min(request.Time + delay.Ticks, from);

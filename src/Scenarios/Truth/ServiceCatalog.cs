@@ -9,6 +9,12 @@ namespace Ocf.Scenarios;
 /// Derives the client-facing services from a configuration. Their dependencies follow from the mandatory colocation
 /// and order constraints.
 /// </summary>
+/// <remarks>
+/// A part (<see cref="GroupPrefix"/>) is the first members of a group in a role: what a constraint refers to, and what
+/// a service needs. A dependency is met by any one of its parts, and a local one only on the service's own node. An
+/// address is a group that consists of IP addresses. A service has one replica for each of its groups: several for a
+/// globally unique clone, and otherwise one.
+/// </remarks>
 internal sealed class ServiceCatalog
 {
     /// <summary>
@@ -19,13 +25,16 @@ internal sealed class ServiceCatalog
     private static readonly ConditionalWeakTable<ClusterConfiguration, ServiceCatalog> Cache = [];
 
     private readonly ILookup<string, GroupPrefix> _partsByName;
+
+    // By group index: what the group needs, each with the role in which it needs that.
     private readonly ILookup<int, (Role DependentRole, ServiceDependency Need)> _dependenciesByGroup;
+
+    // By service id: the addresses that are colocated with it, each with the role that it follows.
     private readonly ILookup<string, (Role PrimaryRole, GroupPrefix Address)> _addressesByService;
     private readonly ILookup<int, ClientService> _servicesByResource;
 
     private ServiceCatalog(ClusterConfiguration cluster)
     {
-        // A part is the first members of a group in a role: what a constraint refers to, and what a service needs.
         _partsByName = cluster.Groups.SelectMany(GetNamedParts).ToLookup(each => each.Name, each => each.Part);
         _dependenciesByGroup =
             cluster.Colocations.SelectMany(GetDependencies).Concat(cluster.Orders.SelectMany(GetDependencies))
@@ -58,6 +67,7 @@ internal sealed class ServiceCatalog
     {
         var whole = new GroupPrefix(group, Math.Max(1, group.StartedMembers), Role.Started);
         yield return (group.Id, whole);
+        // The id of a globally unique clone names each of its instances.
         if (group.Instance is { Owner.Id: var owner }) yield return (owner, whole);
         foreach (var (position, member) in group.Members.Index().Where(each => each.Item.Id != group.Id))
             yield return (member.Id, whole with { MemberCount = position + 1 });
@@ -68,8 +78,8 @@ internal sealed class ServiceCatalog
     private IEnumerable<(int Group, Role DependentRole, ServiceDependency Need)> GetDependencies(
         ColocationConstraint colocation)
     {
-        // An address is useless without the primary, even if it only prefers that node.
         var isMandatory = colocation.Score >= Score.Infinity;
+        // An address is useless without the primary, so it depends on it even if it only prefers the primary's node.
         var followsPrimary = colocation is { Score: > 0, PrimaryRole: Role.Promoted };
         var dependency =
             CreateDependency([colocation.Primary], colocation.PrimaryRole, isLocal: colocation.NodeAttribute is null);
@@ -118,7 +128,8 @@ internal sealed class ServiceCatalog
     {
         var role = groups.First() is { IsPromotable: true, StaysUnpromoted: false } ? Role.Promoted : Role.Started;
         var replicas = groups.Select(group => CreateReplica(new GroupPrefix(group, group.StartedMembers, role)));
-        // The address of a standby is a service of its own.
+        // A promotable service has only the addresses that follow its primary. That of a standby is a service of its
+        // own.
         var addresses = _addressesByService[groups.Key]
             .Where(each => role != Role.Promoted || each.PrimaryRole == Role.Promoted);
         return new ClientService(groups.Key, [.. replicas], [.. addresses.Select(each => each.Address)]);
@@ -141,6 +152,7 @@ internal sealed class ServiceCatalog
             {
                 var applies = dependentRole is not (Role.Promoted or Role.Unpromoted) || dependentRole == part.Role;
                 if (!applies || dependency.AnyOf.Count == 0 || !seen.Add(dependency)) continue;
+                // A dependency is local to the root only if each link of the chain is.
                 dependencies.Add(dependency with { IsLocal = dependency.IsLocal && dependencies[i].IsLocal });
             }
         }

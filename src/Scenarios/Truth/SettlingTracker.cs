@@ -15,6 +15,7 @@ internal sealed class SettlingTracker
 
     // The agent actions in progress, except recurring monitors.
     private readonly List<(NodeId Node, int Resource, long Deadline)> _actions = [];
+
     // The recurring monitors under way, and those that have just ended.
     private readonly List<(NodeId Node, int Resource, long Began, long Until)> _monitors = [];
 
@@ -58,6 +59,8 @@ internal sealed class SettlingTracker
         var busyUntil = _busyUntil;
         var newHorizon = GetOldestPendingDecisionTime(now) - _decisionWindowTicks;
         foreach (var action in _actions) busyUntil = Math.Max(busyUntil, action.Deadline);
+
+        // The cluster must have been idle and calm since before the new horizon. A null "since" compares as false.
         if (busyUntil >= newHorizon) return;
         if (_calmSince < newHorizon) Horizon = Math.Max(Horizon, newHorizon);
         if (_fullyHealthySince < newHorizon) FullyHealthyHorizon = Math.Max(FullyHealthyHorizon, newHorizon);
@@ -99,7 +102,9 @@ internal sealed class SettlingTracker
     public void Update(ITruth truth, Aspect changed, CommandHistory commands)
     {
         Advance(truth.Now);
-        if ((changed & ~(Aspect.Raised | Aspect.Operators)) == 0) return;
+        // Raised events and operators' activity alone change nothing that is examined below.
+        var relevantChanges = changed & ~(Aspect.Raised | Aspect.Operators);
+        if (relevantChanges == 0) return;
         _decisionWindowTicks =
             DecisionWindowFactor * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
         if (_lastFencingCount != truth.Fencing.Count)
@@ -107,6 +112,8 @@ internal sealed class SettlingTracker
             _lastFencingCount = truth.Fencing.Count;
             _busyUntil = Now;
         }
+
+        // IsAgentBroken still has its previous value, so a fault that has just ended counts as lasting until now.
         if (IsAgentBroken) AgentBrokenAt = Now;
         IsAgentBroken = truth is IExactTruth exact && exact.IsAnyAgentBroken();
         var nodes = truth.Cluster.AllNodes - truth.RemovedNodes;
@@ -138,11 +145,12 @@ internal sealed class SettlingTracker
     private static NodeSet FindFencedOutsiders(ITruth truth, NodeSet up)
     {
         var quorate = (up - truth.FrozenNodes).Where(truth.Quorate);
-        if (truth is not IServiceTruth exact || quorate == up || (quorate - truth.RemoteNodes).IsEmpty)
-            return NodeSet.Empty;
-        var fenced = (up - quorate) & exact.KnownOffOn((quorate - truth.RemoteNodes).Lowest);
-        return fenced.Where(node =>
-            truth.FrozenNodes.Contains(node) || quorate.Where(other => truth.AreCutForGood(node, other)) == quorate);
+        var quorateMembers = quorate - truth.RemoteNodes;
+        if (truth is not IServiceTruth exact || quorate == up || quorateMembers.IsEmpty) return NodeSet.Empty;
+        var fenced = (up - quorate) & exact.KnownOffOn(quorateMembers.Lowest);
+        return fenced.Where(node => truth.FrozenNodes.Contains(node) || IsCutOffFromQuorum(node));
+
+        bool IsCutOffFromQuorum(NodeId node) => quorate.Where(other => truth.AreCutForGood(node, other)) == quorate;
     }
 
     /// <summary>
@@ -175,13 +183,18 @@ internal sealed class SettlingTracker
                 return false;
         foreach (var node in absent)
             if (IsAwaited(truth, node)) return false;
-        // Pending fencing is not calm. A node with a watchdog is off long before the others may rely on that, and moves
-        // wait until then. A member whose stop has failed may wait for a faulty device.
+        // The cluster is not calm while a fencing is pending, for two reasons. A node with a watchdog is off long
+        // before the others may rely on that, and moves wait until then. And the fencing of a running member whose stop
+        // has failed may wait for a faulty device.
         foreach (var node in up | absent)
             if ((truth as IServiceTruth)?.FencingDecidedAt(node) is not null) return false;
         return truth.HaveOneView(up - truth.RemoteNodes, truth.RemoteNodes);
     }
 
+    /// <summary>
+    /// Returns whether the node is leaving, or is impaired: it has neither good links to a majority (<c>WellSince</c>),
+    /// nor good links to all running nodes (<c>FaultlessSince</c>), or has a fault of its own.
+    /// </summary>
     private static bool IsImpairedOrLeaving(IExactTruth truth, NodeId node) =>
         (truth.WellSince(node) ?? truth.FaultlessSince(node)) is null || truth.IsLetGo(node);
 

@@ -6,13 +6,20 @@ namespace Ocf.Scenarios;
 /// Checks the atomicity of distributed transactions. It records what the stores did with the branches of each
 /// transaction and which outcome its client received. All of these must agree on whether the transaction committed.
 /// </summary>
+/// <remarks>
+/// A branch is the part of a transaction in one store. It is in doubt from when it is prepared until the store commits
+/// it or rolls it back. A branch's id names a transaction domain, by which a cluster recognizes its own branches. An
+/// operator "gives up" the cluster's history by a recovery or a restore, which may lose stored outcomes.
+/// </remarks>
 public sealed class TransactionLedger
 {
     // The first outcome that was seen for each transaction.
     private readonly Dictionary<string, RecordedOutcome> _outcomes = [];
 
-    // When each branch that is in doubt was prepared. A branch is the part of a transaction in one store.
+    // By branch key (see FormatBranchKey): when each branch that is in doubt was prepared.
     private readonly SortedDictionary<string, long> _preparedAt = new(StringComparer.Ordinal);
+
+    // The keys of the committed branches.
     private readonly HashSet<string> _committed = [];
     private readonly List<long> _inDoubtDurations = [];
 
@@ -96,6 +103,8 @@ public sealed class TransactionLedger
     {
         _liveDomains.Add(ParseDomain(branch));
         if (_preparedAt.Remove(FormatBranchKey(store, branch), out var since)) _inDoubtDurations.Add(now - since);
+
+        // A branch's id begins with the id of its transaction.
         var transaction = branch[..branch.IndexOf(TransactionEntries.Separator)];
         var isOrphanRolledBack = !isCommitted && _orphanedBranches.Contains(FormatBranchKey(store, branch));
         if (isOrphanRolledBack && _outcomes.GetValueOrDefault(transaction) is { IsCommitted: true })

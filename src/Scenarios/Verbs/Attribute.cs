@@ -7,6 +7,11 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>A verb that sets a node attribute, as a resource agent or an operator on that node would.</summary>
+/// <remarks>
+/// A name of the form <c>promotion-ban/CLONE</c> is special: the node then bans all other nodes from that clone's
+/// promoted role. <c>IsTransient</c> makes the attribute last until the next boot, and <c>Dampen</c> is how long the
+/// node waits for further changes before it commits one.
+/// </remarks>
 public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bool IsTransient, TimeSpan Dampen)
     : DirectVerb
 {
@@ -82,6 +87,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         return () => SetOnNodes(stage, null, $"loses the attribute {Name}");
     }
 
+    /// <summary>Returns the clone that a name such as <c>promotion-ban/db</c> is about; null for other names.</summary>
     private static string? ParseBannedGroup(string name) =>
         name.StartsWith(BanPrefix, StringComparison.Ordinal) ? name[BanPrefix.Length..] : null;
 
@@ -111,6 +117,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         };
     }
 
+    /// <summary>Sets the attribute on each selected node, or removes it if the value is null.</summary>
     private void SetOnNodes(IScenarioHost stage, string? value, string text)
     {
         var scope = IsTransient ? AttributeName.Transient : AttributeName.Permanent;
@@ -128,7 +135,8 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     private static Attribute CreateRandom(ChaosDraw draw)
     {
         var cluster = draw.Cluster;
-        // Skip the attributes that the cluster sets itself.
+        // Collect the attributes that placement depends on. Skip those that the cluster sets itself: the built-in ones,
+        // which begin with '#', and "routers".
         var names = cluster.Locations.SelectMany(each => each.Rules).SelectMany(GetAttributeNames)
             .Concat(cluster.Colocations.Select(each => each.NodeAttribute))
             .OfType<string>().Where(name => !name.StartsWith('#') && name != "routers").ToList();

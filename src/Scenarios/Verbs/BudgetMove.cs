@@ -10,6 +10,10 @@ namespace Ocf.Scenarios;
 /// <param name="CreateVerb">
 /// Creates an ordinary verb, so that the move is reported, checked and shrunk like a written step.
 /// </param>
+/// <remarks>
+/// A move is one choice of a budgeted run: a fault, or a repair such as a power-on. Each target is a set of nodes to
+/// which the move can be applied.
+/// </remarks>
 internal sealed record BudgetMove(
     string Name,
     string Description,
@@ -145,6 +149,7 @@ internal sealed record BudgetMove(
         return singles;
     }
 
+    /// <summary>Returns all non-empty subsets, or only the single nodes and the whole set if that is large.</summary>
     private static List<NodeSet> GetSubsets(NodeSet nodes)
     {
         if (nodes.Count > MaxNodesForSubsets) return [.. SplitIntoSingleNodes(nodes), nodes];

@@ -7,6 +7,10 @@ namespace Ocf.Scenarios;
 /// heals the cluster. It acts only through ordinary verbs, so that its faults are reported, undone and shrunk like
 /// those written in a scenario.
 /// </summary>
+/// <remarks>
+/// Depending on <c>Chaos.Then</c>, the end leaves the faults in place, heals all nodes, heals all but one that stays
+/// degraded, or heals only a "core": a random set of nodes that can have quorum, and must go on without the rest.
+/// </remarks>
 internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
 {
     /// <summary>The largest random factor by which a run multiplies the weight of a kind.</summary>
@@ -22,9 +26,15 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     private readonly RandomSource _random = run.RandomSource;
     private readonly NodeSet _allNodes = run.Stage.Cluster.AllNodes;
     private readonly List<ChaosShare> _enabledKinds = [];
+
+    // The distribution of the time between two faults.
     private SpanDistribution _gapDistribution = SpanDistribution.Zero;
+
+    // The nodes whose disks LimitDiskDamage has chosen for permanent damage.
     private NodeSet _damagedNodes;
     private TimeSpan _endsAt;
+
+    // The number of injected restarts that have not ended yet.
     private int _pendingRestarts;
 
     public void Begin()
@@ -99,19 +109,24 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         var cluster = _stage.Cluster;
         if (cluster.Quorum.TwoNode) return nodes.Overlaps(cluster.MemberNodes);
 
-        // The weight is positive for a majority, and zero for a tie, which only a quorum rule can break.
-        var minWeight = cluster.Quorum.HasRules ? 0 : 1;
-        return VoteMajority.CompareToRest(nodes, cluster) >= minWeight;
+        // The margin is positive for a majority, and zero for a tie, which only a quorum rule can break.
+        var minMargin = cluster.Quorum.HasRules ? 0 : 1;
+        return VoteMajority.CompareToRest(nodes, cluster) >= minMargin;
     }
 
     /// <summary>
     /// Like <see cref="HasEnoughVotes"/>, but considers <c>wait-for-all</c>, with which some members can keep quorum
     /// but may be unable to gain it.
     /// </summary>
-    private bool CanHaveQuorum(NodeSet nodes) => HasEnoughVotes(nodes)
-        && (_stage.Cluster.Quorum is { WaitForAll: false, TwoNode: false }
-            || nodes.Contains(_stage.Cluster.MemberNodes)
-            || FindNodes(_stage.Facts.Quorate).Overlaps(nodes & _stage.Cluster.MemberNodes));
+    private bool CanHaveQuorum(NodeSet nodes)
+    {
+        if (!HasEnoughVotes(nodes)) return false;
+        if (_stage.Cluster.Quorum is { WaitForAll: false, TwoNode: false }) return true;
+
+        // With wait-for-all, the nodes must be all members, or include a member that has quorum already.
+        var members = _stage.Cluster.MemberNodes;
+        return nodes.Contains(members) || FindNodes(_stage.Facts.Quorate).Overlaps(nodes & members);
+    }
 
     private ChaosKind ChooseRandomKind()
     {
@@ -196,6 +211,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     /// </summary>
     private void IsolateOutsiders(NodeSet core, NodeSet outsiders)
     {
+        // The sides of the partition. The first has all nodes that are not split off.
         var groups = new List<NodeSet> { _allNodes };
         foreach (var node in outsiders)
         {
@@ -234,8 +250,9 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     {
         StartCoreNodes(core);
 
-        // A fencing request or a write that will fail may still be in progress, so revive the nodes once more later. A
-        // run that ended before that, with too few nodes up, would say nothing about invariant L1.
+        // A fencing request, or a disk write that will fail, may still be in progress and take a core node down again.
+        // So start the nodes once more later. Until then, keep the run going while too few of them are up, because a
+        // run that ended in that state would say nothing about invariant L1.
         var hasChecked = false;
         _stage.IsRecoveryPending = () => !hasChecked && !CanHaveQuorum(FindNodes(_stage.Facts.IsUp) & core);
         _stage.Schedule(RequestDrainTime, () =>

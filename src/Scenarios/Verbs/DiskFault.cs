@@ -157,7 +157,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
     {
         if (ChangesDisk)
         {
-            // Decide has fixed the downtime, which Takes.First holds.
+            // Resolve has drawn a fixed downtime, which Takes.First holds.
             foreach (var node in Nodes.Named)
                 stage.Injector.ReplaceDisk(
                     node, () => stage.Schedule(Takes.First, () => Restart.PowerOnOrStart(stage, node)), How);
@@ -233,6 +233,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
 
     private static ChaosKind CreateFaultKind(string name, string description, int weight, DiskFaultKind how) => new(
         name, description, weight, ChaosNeeds.Nodes,
+        // No cluster stays safe if a disk silently loses writes that it has confirmed.
         IsSafe: how is not (DiskFaultKind.LoseSync or DiskFaultKind.RotTail),
         verb => verb is DiskFault fault && fault.How == how,
         draw =>

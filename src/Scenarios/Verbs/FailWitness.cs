@@ -116,6 +116,7 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
     private static bool CanTargetNodes(WitnessFaultKind how) =>
         how is WitnessFaultKind.Hang or WitnessFaultKind.Cut or WitnessFaultKind.Slow or WitnessFaultKind.Heuristics;
 
+    /// <summary>Returns the quorum arbiter's host or the quorum disks' paths, and the tickets' arbiters.</summary>
     private static string[] GetWitnessNames(ClusterConfiguration cluster) =>
     [
         .. cluster.Quorum.Device is { } device ? [device.Arbiter.Host] : cluster.Quorum.Disk?.Devices ?? [],
@@ -152,9 +153,11 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
             verb is FailWitness each && each.Fault.Kind == how,
         draw =>
         {
-            // The empty name means all witnesses.
+            // With several witnesses, hit one of them or all, which the empty name stands for.
             var target = GetWitnessNames(draw.Cluster) is [_, _, ..] names ? draw.OneOf<string>(["", .. names]) : "";
             var delay = how == WitnessFaultKind.Slow ? draw.UpTo(leastMs: 20, mostMs: 3_000) : null;
+
+            // Where possible, two faults in three affect only one node.
             var from = CanTargetNodes(how) && draw.Between(0, 2) > 0 ? draw.Node : NodeSelector.All;
             return new ChaosDeed(
                 new FailWitness(new WitnessFault(how, target, Delay: delay)) { From = from },

@@ -6,6 +6,12 @@ namespace Ocf.Scenarios;
 /// Executes one <see cref="FaultBudget"/>. It makes moves (faults or free repairs) at transitions or when the cluster
 /// is calm, until the budget is spent. Then it repairs everything.
 /// </summary>
+/// <remarks>
+/// A transition is a moment between two phases of a protocol, such as a vote. The cluster is calm once there has been
+/// no transition, move or boot for the budget's calm time. Two loops run side by side: <c>AwaitTransition</c> makes a
+/// move at some transitions, and <c>AwaitCalm</c> makes one whenever the cluster is calm. Once no fault is left,
+/// <c>AwaitCalm</c> makes one final repair at a time instead, and ends the step when none is needed.
+/// </remarks>
 internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Action onDone)
 {
     /// <summary>
@@ -28,8 +34,12 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
 
     // Repairs are free, but bounded: a cluster may fence a machine each time that it is switched on.
     private int _freeRepairsLeft = budget.FaultCount * run.Stage.Cluster.MemberNodes.Count;
+
+    // The number of verbs that have begun and not ended.
     private int _activeMoves;
     private int _repairRounds;
+
+    // Whether a move has partitioned the network, and nothing has healed it since.
     private bool _isSplit;
 
     // The nodes that have been given an empty disk.
@@ -52,6 +62,8 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
     {
         _lastActivityAt = _stage.Now;
         _lastMoveAt = _lastActivityAt;
+
+        // A later rollback needs a snapshot to go back to.
         if (budget.Mix.Contains(BudgetMove.Rollback))
             RunVerb(new DiskFault(NodeSelector.Of(Members), DiskFaultKind.Snapshot, SpanDistribution.Zero));
         AwaitTransition();
@@ -78,7 +90,9 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
     {
         var now = _stage.Now;
         if (!Members.Where(IsBooting).IsEmpty) _lastActivityAt = now;
-        if (now - _lastActivityAt >= budget.CalmTime || now - _lastMoveAt >= budget.CalmTime * MaxWaitFactor) OnCalm();
+        var isCalm = now - _lastActivityAt >= budget.CalmTime;
+        var isMoveOverdue = now - _lastMoveAt >= budget.CalmTime * MaxWaitFactor;
+        if (isCalm || isMoveOverdue) OnCalm();
         if (_isFinished) onDone();
         else AwaitCalm();
     });
@@ -113,8 +127,12 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
         if (kind == BudgetMove.Split) _isSplit = true;
         else if (kind == BudgetMove.Rejoin) _isSplit = false;
         if (verb is DiskFault { How: not DiskFaultKind.RolledBack } disk) _emptiedNodes |= disk.Nodes.Named;
-        // Once all disks are empty, the cluster may be founded again, and a snapshot then belongs to another cluster.
+
+        // A recovery gives up the history of the absent nodes. And once all disks are empty, the cluster may be founded
+        // again, so that a rollback restores a snapshot of another cluster.
         _hasTwoHistories |= kind == BudgetMove.Recovery || (kind == BudgetMove.Rollback && _emptiedNodes == Members);
+
+        // Disable is the only move whose verb is a Config.
         _disableCommand ??= verb as Config;
         RunVerb(verb, kind.EndsByItself ? budget.CalmTime * 2 : null);
         return true;
@@ -123,6 +141,7 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
     /// <summary>Counts a move as a fault or as a free repair. Too many repairs use up the whole budget.</summary>
     private void ChargeBudget(BudgetMove kind)
     {
+        // The mix has the faults. The only other moves are the two repairs.
         if (budget.Mix.Contains(kind))
         {
             _faultsLeft--;

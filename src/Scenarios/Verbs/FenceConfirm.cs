@@ -60,9 +60,13 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis,
         steps.CreateNodeMapping(Nodes).Add("how", Words.Of(BasisNames, Basis))
             .AddFlag("without-quorum", WithoutQuorum).Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
-        [this with { Nodes =
-            Basis == ConfirmationBasis.Check ? resolver.ResolveUnpowered(Nodes) : resolver.ResolvePowered(Nodes) }];
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver)
+    {
+        // An operator who checks first confirms only machines that are off. The other two cases are about running ones.
+        var isChecking = Basis == ConfirmationBasis.Check;
+        var nodes = isChecking ? resolver.ResolveUnpowered(Nodes) : resolver.ResolvePowered(Nodes);
+        return [this with { Nodes = nodes }];
+    }
 
     internal override Action Execute(IScenarioHost stage)
     {
@@ -90,6 +94,7 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis,
             () => stage.Now >= deadline || request.FindAbortReason() is not null || FindRecipient() is not null,
             () => request.Send(FindRecipient() ?? stage.FindQuorateNode(other => other != node)));
 
+        // Returns a node whose view lacks the target, to which the command can be sent; null if there is none yet.
         NodeId? FindRecipient()
         {
             if (stage.FindQuorateNode(HasLostTarget) is { } quorate) return quorate;
@@ -105,7 +110,12 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis,
 /// <summary>What an operator does before confirming that a node is off.</summary>
 internal enum ConfirmationBasis
 {
+    /// <summary>Looks at the machine, and confirms nothing if it has power.</summary>
     Check,
+
+    /// <summary>Cuts the power of the machine.</summary>
     PowerOff,
+
+    /// <summary>Nothing, so the confirmation is false if the machine runs.</summary>
     Lie,
 }

@@ -162,6 +162,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     internal override Action Execute(IScenarioHost stage)
     {
+        // A change of 'groups' is supported only by 'ocf real compare'.
         if (Change.Groups.Count > 0 && stage.Facts is IExactTruth)
         {
             stage.Fail(GroupChange.UnsupportedMessage);
@@ -182,6 +183,9 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         .Add("targets", device.Targets is { } targets ? MappingBuilder.Words(targets.Select(cluster.NameOf)) : null)
         .AddTime("timeout", device.Timeout).Mapping;
 
+    /// <summary>
+    /// Draws a random change. One in three gives one member two votes, and one in eight adds the long comment.
+    /// </summary>
     private static ClusterChange CreateRandomChange(ChaosDraw draw)
     {
         var cluster = draw.Cluster;
@@ -237,22 +241,31 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             change = change with { Tickets = new TicketsText(
                 values, reading.Cluster, addressesNeeded: false).Read(tickets) };
         mapping.Finish();
+        Validate(reading, value, change, removed, votes);
+        return new Reconfigure(change);
+    }
+
+    /// <summary>Reports the contradictions between the keys of a change, and between them and the cluster.</summary>
+    private static void Validate(
+        VerbParseContext reading, YamlNode value, ClusterChange change, YamlNode? removed, YamlNode? votes)
+    {
         if (change is { Groups.Count: > 0, Alias: not null })
             reading.ReportError(value.Place, Codes.Contradiction, "'groups' cannot stand beside a change of ids");
         if (removed is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
             reading.ReportError(
                 removed.Place, Codes.Contradiction,
                 "'remove' takes no instance of a globally unique clone, and needs a cluster without constraints");
+        if (votes is null) return;
         var memberCount = reading.Cluster.MemberNodes.Count;
-        if (votes is not null && (change.Votes.Count != memberCount || reading.Cluster.Quorum.TwoNode))
+        if (change.Votes.Count != memberCount || reading.Cluster.Quorum.TwoNode)
             reading.ReportError(
                 votes.Place, Codes.Contradiction,
                 $"'votes' needs a number for each of the {memberCount} members, and a cluster without 'two-node'");
-        else if (votes is not null && change.Votes.Sum() == 0)
+        else if (change.Votes.Sum() == 0)
             reading.ReportError(votes.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
-        return new Reconfigure(change);
     }
 
+    /// <summary>Reads <c>rename</c>, <c>regroup</c> or <c>replace</c>, of which at most one may be given.</summary>
     private static (AliasKind, int)? ReadAlias(VerbParseContext reading, MappingReader mapping)
     {
         (AliasKind, int)? alias = null;
@@ -282,6 +295,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         mapping.Finish();
         if (index < 0) return null;
         var device = reading.Cluster.Fencing[index];
+
+        // A zero token or timeout means that the change leaves it as it is.
         var token = change.Token == default ? reading.Cluster.Timing.Token : change.Token;
         if (!device.Targets.Contains(targets))
             reading.ReportError(
@@ -295,6 +310,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     private static QuorumOptions ReadQuorum(VerbParseContext reading, YamlNode value, ClusterChange change)
     {
+        // The rules are validated against the members and votes that the cluster has after the change.
         NodeEntry[] members =
         [
             .. from each in reading.Cluster.MemberNodes.Select(id => id).Index()
@@ -304,7 +320,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                select new NodeEntry(node.Name, value.Place, votes, node.Port, ClockModel.Right) { Id = each.Item },
         ];
         var rules = new QuorumReader(reading.Values, members, isReal: false).Read(value);
-        if (rules.TwoNode && reading.Cluster.Fencing.Any(device => !device.IsShared))
+        if (rules.TwoNode && HasPlainWatchdog(reading.Cluster))
             reading.ReportError(
                 value.Place, Codes.Contradiction, "'two-node' allows no watchdog without a poison pill");
         var hasZones = change.Zones is { } zones ? zones.Count > 0 : VoteMajority.HasZones(reading.Cluster);
@@ -318,14 +334,16 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         var cluster = reading.Cluster;
         var isPair = reading.Values.Flag(value, "'two-node'", otherwise: false);
         var votes = (cluster.MemberNodes - change.Absent).Select(node => cluster.Nodes[node.Index].Votes);
-        if (isPair && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0
-                || cluster.Fencing.Any(device => !device.IsShared)))
+        if (isPair && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0 || HasPlainWatchdog(cluster)))
             reading.ReportError(
                 value.Place, Codes.Contradiction,
                 "'two-node' needs two members with one vote each, and no watchdog without a poison pill");
         return isPair;
     }
 
+    /// <summary>Returns whether the cluster fences by a watchdog without a poison pill.</summary>
+    private static bool HasPlainWatchdog(ClusterConfiguration cluster) =>
+        cluster.Fencing.Any(device => !device.IsShared);
     private static string[]? ReadZones(VerbParseContext reading, YamlNode? value)
     {
         if (value is null) return null;

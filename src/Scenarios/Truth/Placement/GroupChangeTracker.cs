@@ -21,14 +21,22 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
     private ClusterConfiguration? _datesSource;
     private List<DateCondition> _dateConditions = [];
 
-    // The values at the last check, to detect changes. The group is broken if a member has too many instances, or is
-    // missing on a node where it may count as running.
+    // The sum of the members' disturbance counts at the last check.
     private int _disturbanceCount;
+
+    // Whether, at the last check, a member had too many instances, or was missing on a node where it may count as
+    // running.
     private bool _isBroken;
+
+    // Whether, at the last check, a node with a failure that may still expire had power but no quorum, as during a
+    // restart of its daemon.
     private bool _isExpiryPaused;
+
+    // A hash of the results of the date conditions at the last check.
     private int _dateResultsHash;
 
-    // Times in ticks; -1 for never.
+    // In ticks, and -1 for never: until when the cluster may first notice a disturbance, until when a failure may
+    // expire, and when the result of a date rule last changed.
     private long _disturbedUntil = -1;
     private long _expiringUntil = -1;
     private long _dateChangedAt = -1;
@@ -41,6 +49,7 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
     /// <summary>The nodes on which the group ran without the quorum of its <c>quorum-scope</c>.</summary>
     public NodeSet OutOfScope => _outOfScope.Nodes;
 
+    /// <summary>Whether a primary has recently run on a node from which its promotion was banned.</summary>
     public bool HadBannedPrimary => !_bannedPrimaries.Nodes.IsEmpty;
 
     /// <summary>
@@ -67,16 +76,18 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
         for (var i = 0; i < group.Members.Count; i++)
         {
             var member = group.Members[i];
-            var resource = truth.Resource(group.Members[i].Index);
+            var resource = truth.Resource(member.Index);
             locations |= resource.MayRunOn | resource.PresentOn;
             disturbances += resource.DisturbanceCount;
-            isBroken |= resource.PresentOn.Count > member.MaxActive
-                || (resource.IsDisturbed && !resource.PresentOn.Contains(resource.MayRunOn));
+            var hasTooManyInstances = resource.PresentOn.Count > member.MaxActive;
+            var hasMissingInstance = resource.IsDisturbed && !resource.PresentOn.Contains(resource.MayRunOn);
+            isBroken |= hasTooManyInstances || hasMissingInstance;
             if (member.IsPromotable)
                 banned |= truth.BannedFromPromotion(member.Index) & truth.Promotion(member.Index).MayRunOn;
             if (resource.NewlyFailedOn.IsEmpty) continue;
             _failedOn.Mark(resource.NewlyFailedOn);
             _expiringUntil = Math.Max(_expiringUntil, truth.Now + member.FailureTimeout.Ticks);
+            // The standby that the failure causes ends when the failure expires, and the node then "arrives" again.
             if (member.OnFail.Has(OnFail.Standby)) nodes.MarkArrival(resource.NewlyFailedOn, member.FailureTimeout);
         }
 
@@ -99,10 +110,11 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
     private void UpdateExpiry(ResourceGroup group)
     {
         if (_isExpiryPaused) _expiringUntil = truth.Now + group.Members.Max(each => each.FailureTimeout.Ticks);
-        _isExpiryPaused = truth.Now < _expiringUntil && group.Members.Any(
-            each => !truth.Resource(each.Index).FailedOn.Where(node => truth.HasPower(node) && !truth.Quorate(node))
-                .IsEmpty);
+        _isExpiryPaused = truth.Now < _expiringUntil && group.Members.Any(HasFailedOnNodeWithoutQuorum);
     }
+
+    private bool HasFailedOnNodeWithoutQuorum(Resource member) =>
+        !truth.Resource(member.Index).FailedOn.Where(node => truth.HasPower(node) && !truth.Quorate(node)).IsEmpty;
 
     private static TimeSpan GetLongestMonitorInterval(Resource resource) =>
         resource.Watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();

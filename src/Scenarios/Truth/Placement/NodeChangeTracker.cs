@@ -8,6 +8,13 @@ namespace Ocf.Scenarios;
 /// Tracks what has happened to the nodes since the cluster last settled, so that invariants L2 and L5 can tell whether
 /// a stop or move had a cause.
 /// </summary>
+/// <remarks>
+/// A <see cref="RecentCauseTracker"/> has the nodes on which a cause is in force (<c>Active</c>), and those on which it
+/// still counts because the cluster has not settled since (<c>Nodes</c>). A node "arrives" when it becomes available to
+/// resources, which may draw them to it. A node on "probation" was fenced for bad links or a slow processor, and stays
+/// out of the cluster until it has been healthy for a while. A node is "admitted" once it may get resources, which
+/// requires that it can be fenced.
+/// </remarks>
 internal sealed class NodeChangeTracker(IServiceTruth truth)
 {
     /// <summary>
@@ -15,9 +22,11 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// </summary>
     private const int DegradedHandoverFactor = 11;
 
+    // See MayBeOnProbation.
     private const int ProbationTokens = 10;
     private const int MaxProbationDoublings = 11;
 
+    // The period within which repeated fencings make a node unsteady.
     private static readonly TimeSpan UnsteadyDuration = TimeSpan.FromHours(1);
 
     private readonly RecentCauseTracker _lost = new(truth.Exemptions.Settling);
@@ -89,6 +98,8 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         foreach (var node in truth.Cluster.AllNodes)
         {
             var peers = truth.Quorate(node) ? truth.ViewOf(node)?.Nodes ?? NodeSet.Empty : NodeSet.Empty;
+
+            // Record who has joined or left this node's view, if it had quorum both before and now.
             if (!_peers[node.Index].IsEmpty && !peers.IsEmpty)
             {
                 _arrived.Mark(peers - _peers[node.Index]);
@@ -102,8 +113,10 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
             TrackUnverifiedStart(node);
         }
 
-        // A node also arrives when it becomes present, is no longer unsteady, or is healthy again.
-        _arrived.Mark((present - _present.Active) | (_unsteady - unsteady) | (_lost.Active & (present - unhealthy)));
+        var newlyPresent = present - _present.Active;
+        var steadyAgain = _unsteady - unsteady;
+        var healthyAgain = _lost.Active & (present - unhealthy);
+        _arrived.Mark(newlyPresent | steadyAgain | healthyAgain);
         _unsteady = unsteady;
         if (!truth.AreSwitchesHealthy) _deviceFaultyAt = truth.Now;
         TrackStorageAnswers();
@@ -124,9 +137,10 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     {
         if (truth.ViewOf(node) is not { } view || !HasWatchdog()) return null;
         var leaving = (view.Nodes - view.Remotes).Where(truth.IsLetGo);
-        return leaving.IsEmpty || truth.Cluster.FindWatchdog(node) is not { IsPoisonPill: false }
-            ? null
-            : (view.Nodes - leaving - truth.Exemptions.Commands.Leaving).Where(truth.IsWell);
+        if (leaving.IsEmpty) return null;
+        var hasPlainWatchdog = truth.Cluster.FindWatchdog(node) is { IsPoisonPill: false };
+        if (!hasPlainWatchdog) return null;
+        return (view.Nodes - leaving - truth.Exemptions.Commands.Leaving).Where(truth.IsWell);
     }
 
     public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.Mark(nodes, within);
@@ -151,17 +165,22 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         }
     }
 
-    /// <summary>Marks a node that could not be fenced as arrived once it can be.</summary>
+    /// <summary>
+    /// Tracks which nodes report that they are on probation, or cannot be fenced. A node that could not be fenced
+    /// arrives once it is admitted.
+    /// </summary>
     private void TrackAdmissions()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
             var raised = truth.NewlyRaised[i].Raised;
             var node = truth.NewlyRaised[i].Node;
+            // A node on probation ignores some peers. An empty set ends the probation.
             if (raised is PeersIgnored ignored)
                 _onProbation.SetActive(ignored.Peers.IsEmpty ? _onProbation.Active - node : _onProbation.Active + node);
             if (raised is not AdmissionChanged changed) continue;
             if (changed.IsAdmitted) _arrived.Mark(_unfenceable.Active & NodeSet.Of(node));
+            // The obstacle is the reason why the node is not admitted; empty if there is none.
             if (changed.Obstacle == "") _unfenceable.SetActive(_unfenceable.Active - node);
             else if (MayBeUnfenceable(node)) _unfenceable.SetActive(_unfenceable.Active + node);
         }
@@ -171,11 +190,17 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// Returns whether there is a real reason why the node cannot be fenced. Without this check, a node could excuse
     /// its own bug by refusing resources.
     /// </summary>
-    private bool MayBeUnfenceable(NodeId node) =>
-        truth.Exemptions.Settling.IsRecent(_deviceFaultyAt)
-        || truth.Fencing.Entries.Any(each => each.Kind == FencingKind.Asked && each.Target == node
-            && truth.Now - each.Time <= truth.Cluster.Properties.FencingTimeout.Ticks)
-        || !truth.Cluster.MemberNodes.Where(each => truth.IsUp(each) && truth.WellSince(each) is null).IsEmpty;
+    private bool MayBeUnfenceable(NodeId node)
+    {
+        if (truth.Exemptions.Settling.IsRecent(_deviceFaultyAt)) return true;
+        var mayHavePendingFencing = truth.Fencing.Entries.Any(each =>
+            each.Kind == FencingKind.Asked
+            && each.Target == node
+            && truth.Now - each.Time <= truth.Cluster.Properties.FencingTimeout.Ticks);
+        if (mayHavePendingFencing) return true;
+        var degraded = truth.Cluster.MemberNodes.Where(each => truth.IsUp(each) && truth.WellSince(each) is null);
+        return !degraded.IsEmpty;
+    }
 
     /// <summary>
     /// Returns whether probation is justified. It follows a fencing and lasts ten tokens after the fault, doubled by
@@ -187,7 +212,11 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
             each => each.Target == node && each.Kind is FencingKind.Cut or FencingKind.Answered);
         var probationTicks =
             (ProbationTokens * truth.Cluster.Timing.Token.Ticks) << Math.Min(fencings, MaxProbationDoublings);
-        return fencings > 0 && !(truth.Now - truth.FaultlessSince(node) > probationTicks);
+        if (fencings == 0) return false;
+
+        // FaultlessSince is null while the node has a fault, and the probation is then not over.
+        var isProbationOver = truth.Now - truth.FaultlessSince(node) > probationTicks;
+        return !isProbationOver;
     }
 
     /// <summary>
@@ -196,7 +225,8 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// </summary>
     private void TrackUnverifiedStart(NodeId node)
     {
-        if (_quorateIncarnation[node.Index] == truth.LifeOf(node) && !StorageUnverified.Contains(node)) return;
+        var hasFinishedStart = _quorateIncarnation[node.Index] == truth.LifeOf(node);
+        if (hasFinishedStart && !StorageUnverified.Contains(node)) return;
         if (truth.IsUp(node) && !truth.AreSwitchesHealthy && truth.Cluster.Fencing.Any(each => each.LeavesPower))
             _storageUnverified.Mark(NodeSet.Of(node), lingerTime: truth.Cluster.Fencing.Max(each => each.Timeout));
         if (truth.Quorate(node)) _quorateIncarnation[node.Index] = truth.LifeOf(node);
@@ -221,7 +251,8 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     {
         ref var fenced = ref _fencings[node.Index];
 
-        // Waiting for a watchdog is also a fencing attempt, although no device sees it.
+        // Waiting for a watchdog is also a fencing attempt, although no device sees it. So with a watchdog, each
+        // restart of the node (its incarnation minus one) may have been one.
         var count = Math.Max(truth.FenceAttempts(node), HasWatchdog() ? truth.LifeOf(node) - 1 : 0);
         if (count > fenced.Count)
         {

@@ -35,18 +35,23 @@ internal sealed class PlacementRequirements
     private static readonly ConditionalWeakTable<ClusterConfiguration, PlacementRequirements> Cache = [];
 
     private readonly ClusterConfiguration _cluster;
+
+    // The pairs that must share a node, each side as a key from GetGroupRoleKey.
     private readonly HashSet<(int Dependent, int Primary)> _colocatedPairs;
 
     private PlacementRequirements(ClusterConfiguration cluster)
     {
         _cluster = cluster;
         var colocations = cluster.Colocations.SelectMany(TranslateColocation).ToList();
-        ColocationsByResource =
-            colocations.Select(tie => (tie.Dependent.Resource, tie))
-                .Concat(colocations.Select(tie => (tie.Primary.Resource, tie)))
-            .ToLookup(each => each.Resource, each => each.tie);
-        _colocatedPairs = [.. from tie in colocations where tie.IsTogether
-            select (GetGroupRoleKey(tie.Dependent), GetGroupRoleKey(tie.Primary))];
+        var byDependent = colocations.Select(tie => (tie.Dependent.Resource, tie));
+        var byPrimary = colocations.Select(tie => (tie.Primary.Resource, tie));
+        ColocationsByResource = byDependent.Concat(byPrimary).ToLookup(each => each.Resource, each => each.tie);
+        _colocatedPairs =
+        [
+            .. from tie in colocations
+               where tie.IsTogether
+               select (GetGroupRoleKey(tie.Dependent), GetGroupRoleKey(tie.Primary)),
+        ];
         var prerequisites = cluster.Groups.SelectMany(GetGroupPrerequisites)
             .Concat(cluster.Orders.Select(PlacementInfluences.ToStartOrder).SelectMany(TranslateOrder)).ToList();
         PrerequisitesByResource = prerequisites.ToLookup(prerequisite => prerequisite.Then.Resource);
@@ -68,6 +73,10 @@ internal sealed class PlacementRequirements
     public static PlacementRequirements ForCluster(ClusterConfiguration cluster) =>
         Cache.GetValue(cluster, static each => new(each));
 
+    /// <summary>
+    /// Makes each member of a group depend on the one before it: for starting and, if the group is promotable, for
+    /// promotion too.
+    /// </summary>
     private static IEnumerable<OrderRequirement> GetGroupPrerequisites(ResourceGroup group) =>
         from member in @group.Members.Skip(1)
         from isPromoted in @group.IsPromotable ? (bool[])[false, true] : [false]
@@ -79,22 +88,31 @@ internal sealed class PlacementRequirements
         if (order is not { Kind: OrderKind.Mandatory, Sets: [], FirstAction: "start" or "promote",
             ThenAction: "start" or "promote" })
             yield break;
+
+        // An order between two groups joins the last member of the earlier to the first member of the later.
         var first = ResolveMembers(order.First)[^1];
         var then = ResolveMembers(order.Then)[0];
         var earlier = new InRole(first.Index, order.FirstAction == "promote");
         var later = new InRole(then.Index, order.ThenAction == "promote");
         if (IsUniqueClonePromotion(earlier) || IsUniqueClonePromotion(later)) yield break;
-        var isLocal = _colocatedPairs.Contains((GetGroupRoleKey(new(then.Index)), GetGroupRoleKey(earlier)))
-            || _colocatedPairs.Contains((GetGroupRoleKey(later), GetGroupRoleKey(earlier)))
-            || (first.CloneOptions is { Min: 0 } && then.CloneOptions is { IsInterleaved: true } && order.RequireAll);
+
+        // The earlier resource must be on the same node if the later one, in any role or in the ordered role, is
+        // colocated with it. The same holds between interleaved clones, unless clone-min or require-all relaxes that.
+        var isColocated = _colocatedPairs.Contains((GetGroupRoleKey(new(then.Index)), GetGroupRoleKey(earlier)))
+            || _colocatedPairs.Contains((GetGroupRoleKey(later), GetGroupRoleKey(earlier)));
+        var isInterleaved =
+            first.CloneOptions is { Min: 0 } && then.CloneOptions is { IsInterleaved: true } && order.RequireAll;
+        var isLocal = isColocated || isInterleaved;
         var minInstances = Math.Clamp(first.CloneOptions?.Min ?? 1, 1, Math.Max(1, first.MaxActive));
         yield return new OrderRequirement(earlier, later, order.Symmetrical, isLocal, minInstances);
     }
 
     private IEnumerable<ColocationRequirement> TranslateColocation(ColocationConstraint colocation)
     {
-        if (Math.Abs(colocation.Score) < Score.Infinity || colocation.NodeAttribute is not null
-            || colocation.DependentRole == Role.Unpromoted || colocation.PrimaryRole == Role.Unpromoted) yield break;
+        var isMandatory = Math.Abs(colocation.Score) >= Score.Infinity;
+        var usesUnpromotedRole =
+            colocation.DependentRole == Role.Unpromoted || colocation.PrimaryRole == Role.Unpromoted;
+        if (!isMandatory || colocation.NodeAttribute is not null || usesUnpromotedRole) yield break;
         var dependent =
             new InRole(ResolveMembers(colocation.Dependent)[0].Index, colocation.DependentRole == Role.Promoted);
         var primary = new InRole(ResolveMembers(colocation.Primary)[0].Index, colocation.PrimaryRole == Role.Promoted);

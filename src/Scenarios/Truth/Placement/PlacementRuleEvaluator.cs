@@ -24,6 +24,7 @@ internal sealed class PlacementRuleEvaluator(
     /// <summary>How long the cluster may take to start a resource after a date rule stops forbidding it.</summary>
     private const int GraceSeconds = 10;
 
+    /// <summary>Returns whether the ticket is not granted; null if the attributes cannot be seen.</summary>
     public bool? IsTicketMissing(TicketConstraint ticket) =>
         !attributes?.Contains(new AttributeValue(AttributeName.Ticket(ticket.Ticket), AttributeName.Granted));
 
@@ -41,9 +42,14 @@ internal sealed class PlacementRuleEvaluator(
         {
             isForbidden |= location.Node == cluster.NameOf(node) && location.Score < 0;
             foreach (var rule in location.Rules.Where(each => AppliesToRole(each.Role)))
-                isForbidden |= Evaluate(rule, node) & (rule.ScoreAttribute is null ? rule.Score < 0 : null);
+            {
+                // The sign of a score that comes from a node attribute is unknown here.
+                bool? isScoreNegative = rule.ScoreAttribute is null ? rule.Score < 0 : null;
+                isForbidden |= Evaluate(rule, node) & isScoreNegative;
+            }
         }
 
+        // A colocation by attribute is not evaluated, so it turns "not forbidden" into "unknown".
         var isColocatedByAttribute = cluster.Colocations.Any(
             each => each.NodeAttribute is not null && group.Has(each.Dependent));
         return isColocatedByAttribute && isForbidden == false ? null : isForbidden;
@@ -65,20 +71,33 @@ internal sealed class PlacementRuleEvaluator(
             each.Name.Name.StartsWith(HealthAttributePrefix, StringComparison.Ordinal) && each.Value != "green");
 
     /// <summary>Returns whether the rule holds on the node, or null if the checker cannot tell.</summary>
-    public bool? Evaluate(Rule rule, NodeId node) => rule.Conditions
-        .Select(each => each switch
+    public bool? Evaluate(Rule rule, NodeId node)
+    {
+        // Rule.Any joins the conditions by "or", which starts from false. Otherwise "and" starts from true.
+        bool? result = !rule.Any;
+        foreach (var condition in rule.Conditions)
         {
-            NestedCondition nested => Evaluate(nested.Rule, node),
-            AttributeCondition condition => Evaluate(condition, node),
-            DateCondition date when nowUnixSeconds is { } unixSeconds =>
-                Evaluate(date, unixSeconds) | Evaluate(date, unixSeconds - GraceSeconds),
-            _ => null,
-        })
-        .Aggregate((bool?)!rule.Any, (result, each) => rule.Any ? result | each : result & each);
+            var holds = EvaluateCondition(condition, node);
+            result = rule.Any ? result | holds : result & holds;
+        }
+
+        return result;
+    }
+
+    private bool? EvaluateCondition(RuleCondition ruleCondition, NodeId node) => ruleCondition switch
+    {
+        NestedCondition nested => Evaluate(nested.Rule, node),
+        AttributeCondition condition => Evaluate(condition, node),
+        // A date condition still counts during the grace period after it has ended.
+        DateCondition date when nowUnixSeconds is { } unixSeconds =>
+            Evaluate(date, unixSeconds) | Evaluate(date, unixSeconds - GraceSeconds),
+        _ => null,
+    };
 
     /// <summary>Returns whether the date condition holds at that time, or null if it uses an unknown part.</summary>
     public static bool? Evaluate(DateCondition date, long unixSeconds)
     {
+        // A null bound is open. The comparisons are negated because a comparison with null is false.
         if (date.Specification is not { } parts) return !(unixSeconds < date.Start) && !(unixSeconds > date.End);
         var time = DateTimeOffset.FromUnixTimeSeconds(unixSeconds);
         return parts.Ranges.Aggregate((bool?)true, (result, each) =>
@@ -101,6 +120,11 @@ internal sealed class PlacementRuleEvaluator(
         _ => null,
     };
 
+    /// <summary>
+    /// Evaluates a test of a node attribute, in Pacemaker's syntax. <c>#uname</c> is the node's name. Returns null for
+    /// what the checker does not model: <c>#id</c>, <c>#kind</c>, versions, values that come from a resource, and the
+    /// order of strings.
+    /// </summary>
     private bool? Evaluate(AttributeCondition condition, NodeId node)
     {
         if (GetNodeAttributes(node) is not { } nodeAttributes || condition.Attribute is "#id" or "#kind") return null;
@@ -112,8 +136,11 @@ internal sealed class PlacementRuleEvaluator(
         if (value is null) return condition.Operation == "ne";
         if (condition.Type == "version" || condition.Source is "param" or "meta") return null;
         if (condition.Operation is "eq" or "ne")
-            return string.Equals(
-                value, condition.Value, StringComparison.OrdinalIgnoreCase) == (condition.Operation == "eq");
+        {
+            var isEqual = string.Equals(value, condition.Value, StringComparison.OrdinalIgnoreCase);
+            return condition.Operation == "eq" ? isEqual : !isEqual;
+        }
+
         if (condition.Type == "string" || !long.TryParse(value, out var left)
             || !long.TryParse(condition.Value, out var right))
             return null;
@@ -127,7 +154,10 @@ internal sealed class PlacementRuleEvaluator(
         };
     }
 
-    /// <summary>Returns the node's attributes, with permanent ones first because they take precedence.</summary>
+    /// <summary>
+    /// Returns the node's attributes in order of precedence: the permanent ones of the replicated state, its other
+    /// ones, and those of the cluster file. Null if the replicated state cannot be seen.
+    /// </summary>
     private IEnumerable<AttributeValue>? GetNodeAttributes(NodeId node) => attributes
         ?.Where(each => each.Name.Owner == cluster.NameOf(node))
         .OrderBy(each => each.Name.Scope != AttributeName.Permanent)

@@ -11,12 +11,18 @@ namespace Ocf.Scenarios;
 /// ran could be recovered. A group that depends on other resources can run only once they do, and they are checked
 /// separately.
 /// </summary>
+/// <remarks>
+/// The working core is the set of healthy, fully connected nodes that should have quorum. <c>MayForbid</c> returns null
+/// if it cannot tell, and such a node is not ruled out here.
+/// </remarks>
 internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, PlacementRuleEvaluator rules)
 {
+    // The facts that not every test environment has; null without them.
     private readonly IExactTruth? _exact = truth as IExactTruth;
 
     public NodeSet FindForGroup(ResourceGroup group)
     {
+        // A group also counts if the last command enables it, but an earlier disable may still take effect after that.
         var shouldRun = truth.IsWanted(group.Index) || _exact?.IsWantedInDoubt(group.Index) == true;
         if (!shouldRun || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
         if (IsHeldByMaintenance(group)) return NodeSet.Empty;
@@ -26,8 +32,10 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
             if (order.Kind != OrderKind.Mandatory) continue;
             var prerequisiteNodes = FindPrerequisiteNodes(order);
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
-            if (prerequisiteNodes.Count < first.CloneOptions?.Min) return NodeSet.Empty;
-            // An interleaved instance needs the other clone on its own node.
+            var lacksCloneMin = first.CloneOptions is { } clone && prerequisiteNodes.Count < clone.Min;
+            if (lacksCloneMin) return NodeSet.Empty;
+            // If the prerequisite runs nowhere, the group can run nowhere. An interleaved instance needs the other
+            // clone on its own node.
             if (prerequisiteNodes.IsEmpty || group.CloneOptions is { IsInterleaved: true }) nodes &= prerequisiteNodes;
         }
 
@@ -88,8 +96,12 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         group.CloneOptions is null && _exact is { } exact
         && group.Members.Any(each => !truth.ActiveOn(each.Index).Where(exact.IsInMaintenance).IsEmpty);
 
-    private bool IsBanned(Resource member, NodeId node) =>
-        _exact?.IsBarred(member.Index, node) == true || truth.IsBanned(member.Index, node);
+    /// <summary>Returns whether the resource is kept from the node by its own failures, or by an operator.</summary>
+    private bool IsBanned(Resource member, NodeId node)
+    {
+        var isBannedByFailures = _exact?.IsBarred(member.Index, node) == true;
+        return isBannedByFailures || truth.IsBanned(member.Index, node);
+    }
 
     private bool AcceptsGroup(NodeId node, ResourceGroup group)
     {
@@ -99,17 +111,25 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         if ((truth as IServiceTruth)?.HasBrokenWatchdog(node) == true) return false;
         if (group.Members.Any(each => IsBanned(each, node))) return false;
         var runsThere = truth.ActiveOn(group.Members[^1].Index).Contains(node);
-        if (!runsThere && PlacementInfluences.CountInstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax)
-            return false;
+        if (!runsThere && IsAtCloneNodeMax(node, group)) return false;
         return HasCapacity(node, group, each => truth.ActiveOn(each.Index).Contains(node));
     }
 
+    /// <summary>
+    /// Returns whether the group is an instance of a globally unique clone, and the node already runs as many instances
+    /// as <c>clone-node-max</c> allows.
+    /// </summary>
+    private bool IsAtCloneNodeMax(NodeId node, ResourceGroup group) =>
+        group.Instance is { } instance
+        && PlacementInfluences.CountInstancesOn(node, group, truth) >= instance.Owner.NodeMax;
+
+    /// <summary>Keeps the nodes that the group's mandatory colocations, positive or negative, allow.</summary>
     private NodeSet FilterByColocations(ResourceGroup group, Role role, NodeSet nodes)
     {
         foreach (var colocation in truth.Cluster.Colocations)
         {
-            if (!group.Has(colocation.Dependent)
-                || (colocation.DependentRole == Role.Promoted && role != Role.Promoted)) continue;
+            var appliesToRole = colocation.DependentRole != Role.Promoted || role == Role.Promoted;
+            if (!group.Has(colocation.Dependent) || !appliesToRole) continue;
             if (colocation.Score >= Score.Infinity)
                 nodes &= FindNodesInRole(GetLastMemberId(colocation.Primary), colocation.PrimaryRole);
             if (colocation.Score <= Score.MinusInfinity)
@@ -132,8 +152,10 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     private NodeSet FindNodesInRole(string id, Role role)
     {
         var nodes = NodeSet.Empty;
-        // For a globally unique clone, any instance may provide the role.
-        var clone = role > Role.Started ? truth.Cluster.Groups[truth.Cluster.FindGroupWith(id)].Instance?.Owner : null;
+        // Each instance of a globally unique clone is a group of its own. The cluster chooses which instances it
+        // promotes, so any instance of that clone may provide the promoted or unpromoted role.
+        var isPromotionRole = role is Role.Unpromoted or Role.Promoted;
+        var clone = isPromotionRole ? truth.Cluster.Groups[truth.Cluster.FindGroupWith(id)].Instance?.Owner : null;
         foreach (var group in truth.Cluster.Groups)
         foreach (var member in group.Members)
         {

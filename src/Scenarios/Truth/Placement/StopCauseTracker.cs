@@ -11,6 +11,11 @@ namespace Ocf.Scenarios;
 /// stop without a cause. A cause counts while it is in force, and afterwards until the cluster has settled
 /// (<see cref="SettlingTracker"/>).
 /// </summary>
+/// <remarks>
+/// A ticket is either granted by an operator, and is then an attribute in the replicated state, or arbitrated, and is
+/// then leased from the arbiters. A node "arrives" when it becomes available to resources. It is "lagging" if it cannot
+/// apply the newest cluster file, and "unsteady" if it was fenced often within an hour.
+/// </remarks>
 internal sealed class StopCauseTracker(IServiceTruth truth)
 {
     private readonly SettlingTracker _settling = truth.Exemptions.Settling;
@@ -27,6 +32,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
     // The tickets that are revoked now.
     private readonly HashSet<string> _revokedTickets = [];
+
+    // The nodes with power on which a failed stop may have left a resource running.
     private readonly RecentCauseTracker _failedStopNodes = new(truth.Exemptions.Settling);
 
     public NodeChangeTracker Nodes { get; } = new(truth);
@@ -43,6 +50,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
     /// <summary>Returns whether the failure of an action other than a stop gets the node fenced.</summary>
     public static bool FencesOnFailure(Resource resource) =>
+        // OnFail has a policy for each action. Replace that of the stop, so that only the others are tested.
         (resource.OnFail with { Stop = OnFail.Block }).Has(OnFail.Fence);
 
     public GroupChangeTracker GetGroupTracker(ResourceGroup group) => _groups[group.Index];
@@ -51,18 +59,26 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     {
         Nodes.Update();
         foreach (var group in _groups) group.Update(Nodes);
-        // The nodes with power on which a failed stop may have left a resource running.
-        var stuck = NodeSet.Empty;
-        foreach (var node in truth.Cluster.AllNodes)
-            for (var i = 0; i < truth.ResourceCount && truth.HasFailedStop(node); i++)
-                if (truth.MayBeStuck(i, node) && truth.HasPower(node))
-                    stuck += node;
-        _failedStopNodes.SetActive(stuck);
+        _failedStopNodes.SetActive(FindNodesWithFailedStop());
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i].Raised is AttributesChanged changed)
                 Apply(changed);
             else if (truth.NewlyRaised[i].Raised is TicketLeasesChanged leases) Apply(leases);
         UpdateChangedAt();
+    }
+
+    private NodeSet FindNodesWithFailedStop()
+    {
+        var stuck = NodeSet.Empty;
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            if (!truth.HasFailedStop(node)) continue;
+            for (var i = 0; i < truth.ResourceCount; i++)
+                if (truth.MayBeStuck(i, node) && truth.HasPower(node))
+                    stuck += node;
+        }
+
+        return stuck;
     }
 
     /// <summary>
@@ -111,10 +127,14 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
             hasOngoingCause || truth.NewlyInstalled.Count > 0 ? truth.Now : Math.Max(ChangedAt, lastCommandOrFaultAt);
     }
 
+    /// <summary>Returns whether the group must leave the node, regardless of what other nodes offer.</summary>
     private bool HasDirectStopCause(ResourceGroup group, NodeId node) =>
-        truth.OrderedOff(group.Index).Contains(node) || GetGroupTracker(group).IsDisturbed
-            || GetGroupTracker(group).OutOfScope.Contains(node)
-        || MayBeEvacuated(node) || HasChangedRule(group) || IsHalfStarted(group, node)
+        truth.OrderedOff(group.Index).Contains(node)
+        || GetGroupTracker(group).IsDisturbed
+        || GetGroupTracker(group).OutOfScope.Contains(node)
+        || MayBeEvacuated(node)
+        || HasChangedRule(group)
+        || IsHalfStarted(group, node)
         || truth.Cluster.Tickets
             .Any(each => group.Has(each.Resource) && (WasRevokedRecently(each) || HasExpired(each, node)));
 
@@ -122,10 +142,12 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may act on that before it
     /// reports it. See the scenario a-slow-node-stops-a-resource-when-its-lease-ends.
     /// </summary>
-    private bool HasExpired(TicketConstraint ticket, NodeId node) =>
-        _everLeasedTickets.Contains(ticket.Ticket) && !_revokedTickets.Contains(ticket.Ticket)
-            && !truth.RemoteNodes.Contains(node)
-        && truth.IsUp(node) && truth.Tickets?.GetHolders(ticket.Ticket).Contains(node) == false;
+    private bool HasExpired(TicketConstraint ticket, NodeId node)
+    {
+        var isLeased = _everLeasedTickets.Contains(ticket.Ticket) && !_revokedTickets.Contains(ticket.Ticket);
+        if (!isLeased || truth.RemoteNodes.Contains(node) || !truth.IsUp(node)) return false;
+        return truth.Tickets is { } tickets && !tickets.GetHolders(ticket.Ticket).Contains(node);
+    }
 
     /// <summary>
     /// Returns whether the group is stuck half started, because the node does not know whether it has its storage and
@@ -142,22 +164,32 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// </summary>
     private bool MayLoseToOtherNode(ResourceGroup group, NodeId node)
     {
-        if (group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count) return false;
+        var mayRunOnEveryNode = group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count;
+        if (mayRunOnEveryNode) return false;
         var currentScore = Math.Min(ComputeScore(group, node) + group.TotalStickiness, Score.Infinity);
         var candidates = (Nodes.Present - node).Where(other => ComputeScore(group, other) >= currentScore);
+
+        // After a change of the group itself, every candidate is new to it.
         var newCandidates = IsChanged(group) ? candidates : candidates & Nodes.Arrived;
-        if (!newCandidates.Where(
-            other => ComputeScore(group, other) > currentScore || currentScore == Score.Infinity).IsEmpty) return true;
+
+        // Scores are capped at infinity, so there an equal score may win too.
+        var betterCandidates =
+            newCandidates.Where(other => ComputeScore(group, other) > currentScore || currentScore == Score.Infinity);
+        if (!betterCandidates.IsEmpty) return true;
+
+        // Otherwise the group moves only to spread the load.
         var otherGroups = truth.Cluster.Groups.Where(each => each.Index != group.Index).ToList();
-        return !candidates.IsEmpty && otherGroups.Count > 0
-            && (!newCandidates.IsEmpty || !Nodes.Arrived.IsEmpty || otherGroups.Exists(MayHaveMoved));
+        if (candidates.IsEmpty || otherGroups.Count == 0) return false;
+        return !newCandidates.IsEmpty || !Nodes.Arrived.IsEmpty || otherGroups.Exists(MayHaveMoved);
     }
 
     private void Apply(AttributesChanged changed)
     {
         ChangedAt = truth.Now;
         // A complete snapshot of the attributes shows a removal only as a missing name, so all count as set now.
-        foreach (var name in changed.IsWhole ? _attributeSetAt.Keys.ToArray() : []) _attributeSetAt[name] = truth.Now;
+        if (changed.IsWhole)
+            foreach (var knownName in _attributeSetAt.Keys.ToArray())
+                _attributeSetAt[knownName] = truth.Now;
         foreach (var (name, value) in changed.Changes)
         {
             var isTicket = name == AttributeName.Ticket(name.Owner);
@@ -191,6 +223,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
             }
             else if (_everLeasedTickets.Contains(ticket))
             {
+                // A lease that is not held is revoked if it is being given up (Draining), or has no time left.
                 RecordTicketChange(ticket, isRevoked: state == LeaseState.Draining || until == default);
             }
     }
@@ -224,14 +257,20 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// <summary>
     /// Returns whether the group's placement depends on a date rule or an attribute that has recently changed.
     /// </summary>
-    private bool HasChangedRule(ResourceGroup group) => GetGroupTracker(group).HasDateChanged
-        || (truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None
-            && _attributeSetAt.Keys.Any(name => name.StartsWith(
-                PlacementRuleEvaluator.HealthAttributePrefix, StringComparison.Ordinal) && WasSetRecently(name)))
+    private bool HasChangedRule(ResourceGroup group) =>
+        GetGroupTracker(group).HasDateChanged
+        || HasNodeHealthChanged()
         || truth.Cluster.Colocations.Any(each => group.Has(each.Dependent) && WasSetRecently(each.NodeAttribute))
-        || FindLocationConstraints(group).SelectMany(each => each.Rules).Any(rule => WasSetRecently(rule.ScoreAttribute)
+        || FindLocationConstraints(group).SelectMany(each => each.Rules).Any(rule =>
+            WasSetRecently(rule.ScoreAttribute)
             || PlacementRuleEvaluator.FlattenConditions(rule)
                 .Any(each => WasSetRecently((each as AttributeCondition)?.Attribute)));
+
+    private bool HasNodeHealthChanged() =>
+        truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None
+        && _attributeSetAt.Keys.Any(name =>
+            name.StartsWith(PlacementRuleEvaluator.HealthAttributePrefix, StringComparison.Ordinal)
+            && WasSetRecently(name));
 
     private bool WasSetRecently(string? attribute) => IsRecent(_attributeSetAt, attribute);
 

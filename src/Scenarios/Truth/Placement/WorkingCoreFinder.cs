@@ -6,6 +6,10 @@ namespace Ocf.Scenarios;
 /// Finds the working core: the healthy, fully connected nodes that should have quorum, and that
 /// <see cref="ConvergenceChecker"/> therefore requires to work together.
 /// </summary>
+/// <remarks>
+/// Two nodes are "in contact" if their links are good, and "cut for good" if they cannot communicate until a fault is
+/// repaired. A lossy or slow link is neither. A clique is a set of nodes that are all in contact with each other.
+/// </remarks>
 internal sealed class WorkingCoreFinder(ITruth truth)
 {
     /// <summary>Why some nodes should have quorum, the weakest reason first.</summary>
@@ -61,12 +65,15 @@ internal sealed class WorkingCoreFinder(ITruth truth)
             // between them. One of them is then returned, so that a run in which neither side wins is reported.
             var isSecondCandidate = !core.IsEmpty && core != group;
             if (isSecondCandidate && (ExpectedWinners is null || core.Overlaps(group))) return NodeSet.Empty;
-            if (GetQuorumBasis(group) > GetQuorumBasis(core)) core = group;
+            var hasStrongerReason = GetQuorumBasis(group) > GetQuorumBasis(core);
+            if (hasStrongerReason) core = group;
         }
 
-        // Remote nodes need not be in contact with each other.
+        if (core.IsEmpty) return core;
+
+        // Add the remote nodes that reach all members. They need not be in contact with each other.
         var members = core;
-        foreach (var remote in members.IsEmpty ? NodeSet.Empty : truth.Cluster.RemoteNodes - truth.RemovedNodes)
+        foreach (var remote in truth.Cluster.RemoteNodes - truth.RemovedNodes)
             if (truth.IsWell(remote) && IsClique(members + remote))
                 core += remote;
         return core;
@@ -82,18 +89,27 @@ internal sealed class WorkingCoreFinder(ITruth truth)
         degraded = NodeSet.Empty;
         foreach (var outsider in truth.Cluster.AllNodes - truth.RemovedNodes - core)
         {
-            // The members of the core to which the outsider is neither well connected nor disconnected.
+            var coreMembers = core - truth.RemoteNodes;
             var poorlyConnected = NodeSet.Empty;
-            foreach (var node in core - truth.RemoteNodes)
-                if (truth.IsUp(outsider) && !truth.AreCutForGood(outsider, node)
-                    && !(truth.IsWell(outsider) && truth.AreInContact(outsider, node)))
+            foreach (var node in coreMembers)
+                if (IsPoorlyConnected(outsider, node))
                     poorlyConnected += node;
             if (poorlyConnected.IsEmpty) continue;
-            if (poorlyConnected != core - truth.RemoteNodes || !degraded.IsEmpty) return false;
+            var isSecondDegradedNode = !degraded.IsEmpty;
+            if (poorlyConnected != coreMembers || isSecondDegradedNode) return false;
             degraded += outsider;
         }
 
         return true;
+    }
+
+    /// <summary>
+    /// Returns whether the outsider is up, and is neither disconnected from the member nor healthy and in contact.
+    /// </summary>
+    private bool IsPoorlyConnected(NodeId outsider, NodeId member)
+    {
+        if (!truth.IsUp(outsider) || truth.AreCutForGood(outsider, member)) return false;
+        return !truth.IsWell(outsider) || !truth.AreInContact(outsider, member);
     }
 
     /// <summary>
