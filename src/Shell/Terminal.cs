@@ -30,6 +30,7 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// </summary>
     public bool MayPrompt { get; set; }
 
+    /// <summary>Collects the report of a command that runs with <c>--dry-run</c>.</summary>
     public DryRunReport DryRun { get; set; } = new();
 
     /// <summary>How often a progress line is written if <see cref="Error"/> is a file. Null means never.</summary>

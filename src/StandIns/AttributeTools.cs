@@ -9,12 +9,18 @@ namespace Ocf.StandIns;
 /// Implements the stand-ins for Pacemaker's <c>crm_attribute</c>, <c>crm_master</c> and <c>attrd_updater</c>, with
 /// which resource agents read and write node attributes, promotion scores and cluster options.
 /// </summary>
+/// <remarks>
+/// An <see cref="AttributeName"/> has a scope, an owner (a node, or a set of cluster options) and a name. A transient
+/// attribute has Pacemaker's lifetime "reboot", and a permanent one "forever". In this class, a variable named
+/// <c>view</c> is the node's answer to a read: the nodes, and the attributes that have the requested name.
+/// </remarks>
 internal sealed class AttributeTools(
     ToolCall call, ICibStore store, AgentCaller caller, TextWriter output, CancellationToken cancellation)
 {
     /// <summary>
-    /// The name prefixes of cluster properties that the CIB may omit. Writing one is rejected, because as an agent's
-    /// option it would have no effect.
+    /// The name prefixes of Pacemaker's cluster properties that may be missing from the CIB that Ocf generates. An
+    /// agent may write options of its own, but a write of a cluster property is rejected: it would be stored like such
+    /// an option, and not change how the cluster behaves.
     /// </summary>
     private static readonly string[] UnlistedPropertyPrefixes =
     [
@@ -23,6 +29,8 @@ internal sealed class AttributeTools(
         "cluster-recheck-", "cluster-delay", "enable-acl", "enable-startup-probes", "load-threshold",
     ];
 
+
+    /// <summary>Whether the call reads or writes a promotion score.</summary>
     private bool IsPromotion => call.Tool == "crm_master" || call.Has("promotion");
 
     private bool IsWrite => call.Has("update") || call.Has("delete");
@@ -52,12 +60,14 @@ internal sealed class AttributeTools(
     {
         var key = IsPromotion ? GetPromotionScoreName() : call.Require("name");
         var scope = ChooseScope();
-        // A transient write depends on no other attribute. It reads only the nodes (the empty name), and so need not
-        // wait for the node to catch up.
+        // A transient write depends on no other attribute. It passes the empty name, which reads only the nodes, and so
+        // need not wait until this node has received the current attributes.
         var isTransientWrite = IsWrite && scope == AttributeName.Transient;
         var view = await store.ReadAttributesAsync(isTransientWrite ? "" : key);
-        // Below this protocol level, promotion scores are always transient. Level zero means that there is no view.
-        if (IsPromotion && view.Level is > 0 and < FeatureLevel.PromotionBans) scope = AttributeName.Transient;
+        // Below this protocol level, promotion scores are always transient. Level zero means that the node is in no
+        // membership view, so that the level is unknown.
+        var lacksPermanentScores = view.Level is > 0 and < FeatureLevel.PromotionBans;
+        if (IsPromotion && lacksPermanentScores) scope = AttributeName.Transient;
         var owner = scope == CibAttributes.OptionsScope ? ChooseOptionSet(view) : view.ResolveNode(call["node"]).Name;
         var name = new AttributeName(scope, owner, key);
         if (!IsWrite)
@@ -67,11 +77,12 @@ internal sealed class AttributeTools(
         }
 
         await WriteAsync(view, name, TimeSpan.Zero);
-        var transient = name with { Scope = AttributeName.Transient };
-        if (name == transient) return;
+        if (name.Scope == AttributeName.Transient) return;
 
         // Remove a transient score from before an upgrade, because it would hide the new permanent one.
-        if (IsPromotion && view.Attributes.Find(transient) is not null) await store.SetAsync(view, transient, null);
+        var transient = name with { Scope = AttributeName.Transient };
+        if (IsPromotion && view.Attributes.Find(transient) is not null)
+            await store.SetAsync(view, transient, value: null);
         if (call.Has("delete") && !call.Has("quiet") && view.Attributes.Find(name) is not null)
             output.WriteLine($"Deleted {Describe(view, name)}-{key} name={key}");
     }
@@ -79,8 +90,8 @@ internal sealed class AttributeTools(
     public async Task RunAttrdUpdaterAsync()
     {
         var delay = ParseDuration(call["delay"] ?? "0");
-        // Ocf stores no delay with an attribute, and commits a write without a refresh. So these options do nothing,
-        // and setting a stored delay is unsupported.
+        // Pacemaker stores a delay with an attribute (--update-delay), and rewrites all attributes on --refresh. Ocf
+        // does neither. So --refresh and a stored delay of zero do nothing, and any other stored delay is unsupported.
         if (call.Has("update-delay") && delay > TimeSpan.Zero) throw new UnsupportedCall(call.ToString());
         if (call.Has("update-delay") || call.Has("refresh")) return;
         var key = call.Require("name");
@@ -93,9 +104,11 @@ internal sealed class AttributeTools(
             return;
         }
 
+        // The read returned only attributes of this name. With --all, list those of every node.
         var found = view.Attributes.Where(each => call.Has("all") ? each.Name.Scope == name.Scope : each.Name == name);
         if (!found.Any())
         {
+            // Report "not found" only if this node has all attributes. Otherwise RequireComplete throws.
             store.RequireComplete();
             throw NotFoundError(name);
         }
@@ -107,6 +120,7 @@ internal sealed class AttributeTools(
     private static CommandFailure NotFoundError(AttributeName name) =>
         new(ExitCode.NoSuchObject, $"there is no {name.Name}");
 
+    /// <summary>Describes an attribute's place in the CIB, in the words of Pacemaker's "Deleted" message.</summary>
     private static string Describe(AttributesListed view, AttributeName name) => name.Scope switch
     {
         CibAttributes.OptionsScope => $"crm_config option: id={CibAttributes.IdOfSet(name.Owner)}",
@@ -125,6 +139,7 @@ internal sealed class AttributeTools(
         return AttributeName.PromotionScore(node: "", resource.Split(':')[0]).Name;
     }
 
+    /// <summary>Chooses the attribute's scope from --type or --lifetime, or else from the other options.</summary>
     private string ChooseScope() => (call["type"] ?? call["lifetime"]) switch
     {
         _ when call.Has("utilization") => CibAttributes.NodeUtilization,
@@ -150,6 +165,7 @@ internal sealed class AttributeTools(
     private async Task QueryAsync(AttributesListed view, AttributeName name)
     {
         var value = view.Attributes.Find(name) ?? await FindConfiguredAsync(name);
+        // Use the default, or report "not found", only if this node has all attributes. Otherwise this throws.
         if (value is null) store.RequireComplete();
         value ??= call["default"] ?? throw NotFoundError(name);
         var section = name.Scope switch
@@ -183,6 +199,7 @@ internal sealed class AttributeTools(
     private async Task WriteAsync(AttributesListed view, AttributeName name, TimeSpan delay)
     {
         var value = call.Has("delete") ? null : call["update"];
+        // Pacemaker reads "value++" and "value+=N" as increments.
         if (value?.StartsWith("value+", StringComparison.Ordinal) == true)
             throw new UnsupportedCall($"{call.Tool} --update value++");
         if (name.Scope == CibAttributes.OptionsScope && store is LiveCib)
@@ -192,7 +209,8 @@ internal sealed class AttributeTools(
             if (isClusterProperty) throw new UnsupportedCall($"{call.Tool} on the cluster property {name.Name}");
         }
 
-        if (store is LiveCib && name.Name is "standby" or "maintenance" or "terminate")
+        var isOperatorCommand = name.Name is "standby" or "maintenance" or "terminate";
+        if (store is LiveCib && isOperatorCommand)
             await RunOperatorCommandAsync(name, CibXml.IsTrue(value));
         else
             await store.SetAsync(view, name, value, delay);

@@ -8,6 +8,11 @@ namespace Ocf.StandIns;
 /// Reads and writes attributes in a CIB (Pacemaker's XML document of configuration and status). Maps each attribute
 /// scope to its place in the XML.
 /// </summary>
+/// <remarks>
+/// An attribute is an <c>nvpair</c> element. Its parent is called the set, and the parent of the set is the owner, as
+/// in <c>node/instance_attributes/nvpair</c>. For a cluster option, <c>AttributeName.Owner</c> names the set instead.
+/// <c>GetOrAdd(name, "id", value)</c> returns the first child of that name, or creates one with that id.
+/// </remarks>
 internal static class CibAttributes
 {
     // The scopes that exist in addition to AttributeName.Transient and AttributeName.Permanent.
@@ -34,6 +39,7 @@ internal static class CibAttributes
     public static bool TryWrite(XElement cib, AttributeName name, string? value)
     {
         if (GetOrAddSet(cib, name) is not { Parent: { } owner } set) return false;
+        // Remove the attribute from all of the owner's sets of this kind, because it may be in another than the first.
         owner.Elements(set.Name).Elements("nvpair").Where(pair => ReadAttributeName(pair) == name).Remove();
         if (value is null) return true;
         var xmlSafeName =
@@ -44,8 +50,10 @@ internal static class CibAttributes
         return true;
     }
 
+    /// <summary>Converts the XML id of a set of cluster options to the owner in an attribute's name.</summary>
     public static string OwnerOfSet(string id) => id == DefaultSetId ? DefaultSet : id;
 
+    /// <summary>The inverse of <see cref="OwnerOfSet"/>.</summary>
     public static string IdOfSet(string owner) => owner == DefaultSet ? DefaultSetId : owner;
 
     private static string ReplaceInvalidXmlChars(string text) =>
@@ -57,10 +65,13 @@ internal static class CibAttributes
     /// </summary>
     private static AttributeName? ReadAttributeName(XElement pair)
     {
-        if (pair.Parent is not { Parent: { Parent: { } ownerParent } owner } set) return null;
+        if (pair.Parent is not { } set) return null;
+        if (set.Parent is not { } owner) return null;
+        if (owner.Parent is not { } ownerParent) return null;
         var key = pair.Get("name");
         return (owner.Name.LocalName, set.Name.LocalName) switch
         {
+            // The node's name is on the node_state element around transient_attributes.
             ("transient_attributes", _) => new AttributeName(AttributeName.Transient, ownerParent.Get("uname"), key),
             ("node", "utilization") => new AttributeName(NodeUtilization, owner.Get("uname"), key),
             ("node", _) => new AttributeName(AttributeName.Permanent, owner.Get("uname"), key),

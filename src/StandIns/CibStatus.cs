@@ -6,10 +6,15 @@ using Ocf.Resources;
 namespace Ocf.StandIns;
 
 /// <summary>
-/// Writes the state of nodes and resources into a CIB. It also reads that state back, because agents pipe
-/// <c>cibadmin</c> into <c>crm_mon</c>. Each active instance gets one operation that leads to its state, and one for
-/// any action in progress.
+/// Writes the state of nodes and resources into a CIB (Pacemaker's XML document of configuration and status). It also
+/// reads that state back, because agents pipe <c>cibadmin</c> into <c>crm_mon</c>.
 /// </summary>
+/// <remarks>
+/// A CIB does not store the state of an instance, but a history of operations from which the state follows. So each
+/// active instance gets one made-up operation that leads to its state, and one for any action in progress. A node's
+/// id in the CIB is its number plus one. <c>CibXml.Create</c> gets an element's name, and then the names and values of
+/// its attributes in turn.
+/// </remarks>
 internal static class CibStatus
 {
     /// <summary>The call id and the status that Pacemaker gives an operation in progress.</summary>
@@ -26,18 +31,21 @@ internal static class CibStatus
         {
             definition.SetAttributeValue("id", node.Number + 1);
             if (node.IsRemote) definition.SetAttributeValue("type", "remote");
+            // Pacemaker calls the coordinator the DC.
             if (node.Name == status.Coordinator) cib.SetAttributeValue("dc-uuid", node.Number + 1);
             if (node.IsStandby) CibAttributes.TryWrite(cib, new(AttributeName.Permanent, node.Name, "standby"), "on");
             if (node.IsInMaintenance)
                 CibAttributes.TryWrite(cib, new(AttributeName.Permanent, node.Name, "maintenance"), "on");
-            cib.GetOrAdd("status").Add(BuildStatusElement(node, status, attributes));
+            cib.GetOrAdd("status").Add(BuildNodeState(node, status, attributes));
         }
 
         foreach (var primitive in cib.Section("resources").Descendants("primitive").ToList())
         foreach (var resource in status.Resources.Where(each => each.Id == primitive.Get("id")))
         {
-            OverrideMetaAttribute(primitive, "target-role", resource.IsDisabled, "Stopped", "Started");
-            OverrideMetaAttribute(primitive, "is-managed", !resource.IsManaged, "false", "true");
+            OverrideMetaAttribute(
+                primitive, "target-role", isOff: resource.IsDisabled, offValue: "Stopped", onValue: "Started");
+            OverrideMetaAttribute(
+                primitive, "is-managed", isOff: !resource.IsManaged, offValue: "false", onValue: "true");
         }
 
         // Add the constraints that operators' commands have created. Their ids begin with "cli-".
@@ -71,8 +79,10 @@ internal static class CibStatus
         from node in cib.GetOrAdd("status").Elements("node_state")
         from history in node.Descendants("lrm_resource")
         let name = history.Get("id")
+        // A numbered name such as db-0 is an instance of db only if no other resource has that name as its id.
         where name == id || (IsNumberedInstance(name, id) && CibXml.ResourcesIn(cib).FindById(name) is null)
-        let state = StateAfter(history.Elements().MaxBy(each => each.GetNumber("call-id")))
+        let lastOperation = history.Elements().MaxBy(each => each.GetNumber("call-id"))
+        let state = StateAfter(lastOperation)
         where state != ResourceState.Stopped
         select new InstanceSummary(node.Get("uname"), state, FailCount: 0, Reason: "");
 
@@ -110,7 +120,7 @@ internal static class CibStatus
         };
 
     /// <summary>Builds a node's <c>node_state</c> element, with the histories of its resources.</summary>
-    private static XElement BuildStatusElement(
+    private static XElement BuildNodeState(
         NodeSummary node, ClusterStatus status, IReadOnlyList<ListedAttribute> attributes)
     {
         // DRBD resumes writing when its peer is expected down, so report "down" only for a node that is known off.
@@ -122,23 +132,26 @@ internal static class CibStatus
         var histories = state.GetOrAdd("lrm", "id", node.Number + 1).GetOrAdd("lrm_resources");
         foreach (var resource in status.Resources)
         {
-            // A primary that has not reported yet must not appear absent, or a replica would try to take over its role.
+            // The resources of a peer that has not reported are unknown. If the peer's attribute says that it has the
+            // promoted instance, list that instance. Otherwise a replica would find no primary, and try to take over.
             var isUnreportedPeer = !node.HasReported && node.Name != status.Details.Node;
             if (isUnreportedPeer && attributes.Find(AttributeName.Promoted(node.Name, resource.Id)) is not null)
-                histories.Add(BuildStatusElement(resource, ResourceState.Promoted));
+                histories.Add(BuildHistory(resource, ResourceState.Promoted));
             foreach (var instance in resource.Instances.Where(each => each.Node == node.Name))
-                histories.Add(BuildStatusElement(resource, instance.State));
+                histories.Add(BuildHistory(resource, instance.State));
         }
 
         return state;
     }
 
     /// <summary>
-    /// Builds the operation history of one instance. It includes pending actions, because podman-etcd deletes the claim
-    /// of a peer for which it finds no pending start.
+    /// Builds the operation history of one instance, or returns null if the instance is not active. The history
+    /// includes pending actions, because the agent podman-etcd deletes the claim of a peer for which it finds no
+    /// pending start.
     /// </summary>
-    private static XElement? BuildStatusElement(ResourceSummary resource, ResourceState state)
+    private static XElement? BuildHistory(ResourceSummary resource, ResourceState state)
     {
+        // "Expected" means that the instance is yet to arrive by live migration.
         if (state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Expected) return null;
         // An agent's name is class:type or class:provider:type.
         var agent = resource.Agent.Split(':');

@@ -7,13 +7,23 @@ using Ocf.Resources;
 
 namespace Ocf.StandIns;
 
-/// <summary>A CIB store that reads and changes the running cluster through the local node.</summary>
+/// <summary>
+/// Presents the running cluster as a CIB (Pacemaker's XML document of configuration and status) to the stand-in tools,
+/// and applies their changes through the local node.
+/// </summary>
+/// <remarks>
+/// The only constraints that can be edited are promotion bans, with which DRBD's fence-peer handler keeps the promoted
+/// role off its peer. They are stored as attributes in the replicated state.
+/// </remarks>
+/// <param name="socket">The path of the node's socket; null for the default.</param>
 internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, CancellationToken cancellation) : ICibStore
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// A counter that grows with each change of the bans, so that if two peers ban each other, only one succeeds.
+    /// A counter that grows with each change of the bans, and appears as the CIB's <c>epoch</c>. A change commits only
+    /// if the counter is unchanged since it was read, so if two peers ban each other at once, only one succeeds. The
+    /// epoch is 1 until the counter is first written.
     /// </summary>
     private static readonly AttributeName EpochAttribute = new(PromotionBan.Scope, "#cib", "epoch");
 
@@ -68,7 +78,7 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
 
     public async Task EditConstraintsAsync(Action<XElement> edit)
     {
-        var view = await ListAttributesAsync("");
+        var view = await ListAttributesAsync(name: "");
         if (!view.IsQuorate) throw new CommandFailure(ExitCode.Unsatisfied, "this node has no quorum");
         if (view.Level < FeatureLevel.PromotionBans)
             throw new UnsupportedCall($"cibadmin with a constraint below protocol level {FeatureLevel.PromotionBans}");
@@ -84,11 +94,14 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
         var storedBans = await Cluster.State.ListAsync($"{AttributeName.Prefix}{PromotionBan.Scope}/", cancellation);
         var epoch = storedBans.FirstOrDefault(entry => entry.Key == EpochAttribute.Key);
         var before = await ReadAsync();
+        // The bans and the CIB are read separately. Different epochs mean that the bans changed between the two reads.
         if (before.Get("epoch") != (epoch?.Value ?? "1")) return false;
         var after = new XElement(before);
+        // The new value for each key of the replicated state. Null deletes the key.
         var writes = new Dictionary<string, string?>();
         edit(after);
-        foreach (var id in CibPatch.ConstraintsOnlyIn(before, after).Select(removed => removed.Get("id")))
+        var removedConstraints = CibPatch.ConstraintsOnlyIn(before, after);
+        foreach (var id in removedConstraints.Select(removed => removed.Get("id")))
         {
             var entry = storedBans.FirstOrDefault(each => AttributeName.Of(each.Key)?.Name == id)
                 ?? throw new UnsupportedCall("cibadmin on a constraint of the cluster file or of an operator");
@@ -104,6 +117,7 @@ internal sealed class LiveCib(string? socket, ReadPolicy readPolicy, Cancellatio
 
         if (writes.Count == 0) return true;
         writes[EpochAttribute.Key] = $"{before.GetNumber("epoch") + 1}";
+        // Commit only if the counter still has the revision that was read. Revision zero means that it does not exist.
         var expectedRevisions = new Dictionary<string, ulong> { [EpochAttribute.Key] = epoch?.Revision ?? 0 };
         return await Cluster.State.TryChangeAsync(expectedRevisions, writes, cancellation) is not null;
     }

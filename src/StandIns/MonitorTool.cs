@@ -22,21 +22,33 @@ internal static class MonitorTool
         {
             Details = StatusDetails.Empty with { Bans = [.. ReadBans(cib)] },
         };
-        if (!call.Has("as-xml") && call["output-as"] != "xml")
-        {
-            // Without fencing a lost node counts as off.
-            var isFencingEnabled =
-                CibXml.IsTrue(CibXml.FindPairValue(cib.Section("crm_config").Elements(), "stonith-enabled") ?? "1");
-            var nodes = status.Nodes.Select(node => node with { IsUnclean = node.IsUnclean && isFencingEnabled });
-            WriteNodes(status, [.. nodes.Where(node => IsSelected(node.Name))], output);
-            return;
-        }
+        var isXmlRequested = call.Has("as-xml") || call["output-as"] == "xml";
+        if (isXmlRequested) WriteXml(call, cib, status, output);
+        else WriteText(call, cib, status, output);
+    }
 
+    /// <summary>Whether the node is to be shown. All nodes are, unless <c>--node</c> selects one.</summary>
+    private static bool IsSelected(ToolCall call, string node) =>
+        call["node"] is not { } selectedNode || selectedNode.Equals(node, StringComparison.OrdinalIgnoreCase);
+
+    private static void WriteText(ToolCall call, XElement cib, ClusterStatus status, TextWriter output)
+    {
+        // Without fencing a lost node counts as off, and not as unclean.
+        var isFencingEnabled =
+            CibXml.IsTrue(CibXml.FindPairValue(cib.Section("crm_config").Elements(), "stonith-enabled") ?? "1");
+        var nodes = status.Nodes.Select(node => node with { IsUnclean = node.IsUnclean && isFencingEnabled });
+        WriteNodes(status, [.. nodes.Where(node => IsSelected(call, node.Name))], output);
+    }
+
+    /// <summary>Builds the XML of <c>ocf status</c>, and adapts it to the CIB and to the options of the call.</summary>
+    private static void WriteXml(ToolCall call, XElement cib, ClusterStatus status, TextWriter output)
+    {
         var result = StatusXml.Build(status, DateTimeOffset.UtcNow);
         // The CIB has no histories, and an empty one would claim that nothing has failed.
         result.Elements().Where(each => $"{each.Name}" is "node_history" or "failures" or "fence_history").Remove();
         result.GetOrAdd("resources").AddAfterSelf(BuildNodeAttributes(cib));
         result.SetAttributeValue("request", call.ToString());
+        // The status that was read from the CIB names no coordinator (Pacemaker's DC), so fill that in.
         if (result.GetOrAdd("nodes").Elements().FindById(cib.Get("dc-uuid")) is { } coordinator)
         {
             coordinator.SetAttributeValue("is_dc", true);
@@ -46,14 +58,11 @@ internal static class MonitorTool
         }
 
         if (call.ListsOnlyNodes) result.Elements().Where(each => $"{each.Name}" is not ("nodes" or "status")).Remove();
-        result.GetOrAdd("nodes").Elements().Where(node => !IsSelected(node.Get("name"))).Remove();
-        // The legacy format has another root, and lacks the final status element.
+        result.GetOrAdd("nodes").Elements().Where(node => !IsSelected(call, node.Get("name"))).Remove();
+        // The legacy format (--as-xml) has another root, and lacks the final status element.
         if (call.Has("as-xml"))
             result = new("crm_mon", new XAttribute("version", Version), result.Elements().SkipLast(1));
         output.WriteLine(CibXml.Format(result));
-
-        bool IsSelected(string node) =>
-            call["node"] is not { } selectedNode || selectedNode.Equals(node, StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>
@@ -67,6 +76,7 @@ internal static class MonitorTool
         var byState = nodes.ToLookup(DescribeState);
         foreach (var node in nodes.Where(node => DescribeState(node) is not ("Online" or "OFFLINE")))
             output.WriteLine($"  * {(node.IsRemote ? "Remote" : "")}Node {node.Name}: {DescribeState(node)}");
+        // The other nodes share one line for each state: first the cluster nodes, and then the remote nodes.
         foreach (var isRemote in (bool[])[false, true])
         foreach (var state in (string[])["Online", "OFFLINE"])
         {
@@ -113,7 +123,10 @@ internal static class MonitorTool
         CibXml.IsTrue(CibXml.FindMetaAttribute(clone, "globally-unique")),
         CibXml.IsTrue(CibXml.FindMetaAttribute(clone, "promotable")));
 
-    /// <summary>Reads the constraints with a negative score, and a ban for each node that a DRBD rule covers.</summary>
+    /// <summary>
+    /// Reads the bans: each location constraint with a negative score, and one for each node on which a rule of DRBD's
+    /// fence-peer handler forbids promotion.
+    /// </summary>
     private static IEnumerable<LocationSummary> ReadBans(XElement cib)
     {
         foreach (var location in cib.Section("constraints").Elements("rsc_location"))

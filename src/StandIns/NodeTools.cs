@@ -26,7 +26,7 @@ internal static class NodeTools
     {
         // An agent's environment names its node, so that query needs no request.
         if (call.Has("name") && caller.Node is { } agentNode) output.WriteLine(agentNode);
-        else output.WriteLine(AnswerCrmNodeQuery(call, await store.ReadAttributesAsync("")));
+        else output.WriteLine(AnswerCrmNodeQuery(call, await ReadNodesAsync(store)));
     }
 
     /// <summary>
@@ -36,13 +36,15 @@ internal static class NodeTools
     public static async Task RunCrmadminAsync(
         ToolCall call, ICibStore store, TextWriter output, CancellationToken cancellation)
     {
-        var view = await store.ReadAttributesAsync("");
+        var view = await ReadNodesAsync(store);
         var name = view.ResolveNode(call.Require("status")).Name;
         var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, cancellation);
-        // Check liveness too, because the coordinator answers from its stored reports, however old they are.
+        // The status alone is not enough: the coordinator answers from the stored reports of the nodes, however old
+        // they are. So also check the peer's heartbeats. Its suspicion is above zero once a heartbeat is overdue.
         var liveness = await store.Cluster.Liveness.GetAsync(cancellation);
         var isSilent = liveness.Any(entry => entry.Node == name && entry.Suspicion > 0);
-        if (isSilent || !status.Nodes.Any(node => node.Name == name && node.HasReported))
+        var hasReported = status.Nodes.Any(node => node.Name == name && node.HasReported);
+        if (isSilent || !hasReported)
             throw new CommandFailure(ExitCode.NotConnected, $"{name} does not answer");
         output.WriteLine($"Controller on {name} in state {(name == status.Coordinator ? "S_IDLE" : "S_NOT_DC")}: ok");
     }
@@ -53,7 +55,7 @@ internal static class NodeTools
     /// </summary>
     public static async Task RunStonithAdminAsync(ToolCall call, ICibStore store, CancellationToken cancellation)
     {
-        var view = await store.ReadAttributesAsync("");
+        var view = await ReadNodesAsync(store);
         var name = view.ResolveNode(call.Require(call.Has("reboot") ? "reboot" : "fence")).Name;
         await FenceAsync(name, call["tag"] ?? call.Tool, store, cancellation);
         // Never return success for the local node, because that would claim that it is off.
@@ -66,22 +68,29 @@ internal static class NodeTools
     /// </summary>
     public static async Task FenceAsync(string node, string requester, ICibStore store, CancellationToken cancellation)
     {
-        var view = await store.ReadAttributesAsync("");
+        var view = await ReadNodesAsync(store);
         if (node != view.Node)
         {
             await store.Cluster.Fencing.FenceAsync(node, requester, cancellation);
             return;
         }
 
-        // The first request only learns the node's incarnation. The second asks for that incarnation to be fenced.
+        // The first request fences nothing, and only returns this node's incarnation (Life). The second asks for that
+        // incarnation to be fenced.
         var response = await TerminateAsync(incarnation: null);
-        if (response.Life is not null) response = await TerminateAsync(response.Life);
+        if (response.Life is { } currentIncarnation) response = await TerminateAsync(currentIncarnation);
         if (response.Outcome == FenceOutcome.Failed) throw new CommandFailure(ExitCode.Unsatisfied, response.Why);
 
         async Task<NodeFenced> TerminateAsync(ulong? incarnation) =>
             (await store.Cluster
                 .CallAsync<NodeFenced>(new TerminateNode(requester, incarnation), cancellation)).Parts[0];
     }
+
+    /// <summary>
+    /// Reads the list of nodes, the quorum, and the local node's name (<c>Node</c>). The empty name selects no
+    /// attributes.
+    /// </summary>
+    private static Task<AttributesListed> ReadNodesAsync(ICibStore store) => store.ReadAttributesAsync("");
 
     private static string AnswerCrmNodeQuery(ToolCall call, AttributesListed view)
     {

@@ -32,6 +32,7 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     private async Task LocateAsync()
     {
         var cib = await store.ReadAsync();
+        // A group or a clone runs on every node on which one of its primitives does.
         var instances = RequireResource(cib).DescendantsAndSelf("primitive")
             .SelectMany(each => CibStatus.ReadInstances(cib, each.Get("id"))).DistinctBy(each => each.Node).ToList();
         if (instances.Count == 0 && !call.Has("quiet")) terminal.Error.WriteLine($"resource {Id} is NOT running");
@@ -48,6 +49,7 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
     /// </summary>
     private async Task BanAsync(CancellationToken cancellation)
     {
+        // The empty name reads only the list of nodes.
         var view = await store.ReadAttributesAsync("");
         var node = view.ResolveNode(call["node"]).Name;
         var status = await store.Cluster.GetStatusAsync(GetStatus.InteractiveTimeout, explain: null, cancellation);
@@ -56,11 +58,12 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
         await store.Cluster.Orders.RunAsync(new(OperatorAction.Ban, group, node) { NoWait = true }, cancellation);
     }
 
+    /// <summary>Reports the resource as failed. Only the local node is supported.</summary>
     private async Task FailAsync(CancellationToken cancellation)
     {
         var view = await store.ReadAttributesAsync("");
         if (view.ResolveNode(call["node"]).Name != view.Node) throw new UnsupportedCall($"{call} for another node");
-        if (Id != caller.Resource) RequireResource(await store.ReadConfigurationAsync());
+        await RequireKnownResourceAsync();
         try
         {
             var isAccepted = await store.Cluster.Health.Of(Id)
@@ -74,21 +77,34 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
         }
     }
 
+    /// <summary>
+    /// Throws unless the resource is configured. The calling agent's own resource is accepted without a lookup.
+    /// </summary>
+    private async Task RequireKnownResourceAsync()
+    {
+        if (Id != caller.Resource) RequireResource(await store.ReadConfigurationAsync());
+    }
+
     private async Task PrintParameterAsync(string name)
     {
         if (await FindParameterAsync(name) is { } value) terminal.Output.WriteLine(value);
         else terminal.Error.WriteLine($"Attribute '{name}' not found for '{Id}'");
     }
 
+    /// <summary>
+    /// Returns a meta attribute (<c>--meta</c>), a utilization value (<c>--utilization</c>) or else a parameter of the
+    /// resource. Returns null if it is not set.
+    /// </summary>
     private async Task<string?> FindParameterAsync(string name)
     {
-        // Prefer the agent's own environment. PAF, the PostgreSQL agent, asks in every action, even for a resource that
-        // is not yet or no longer configured.
+        // Prefer the agent's own environment to the CIB. PAF, the PostgreSQL agent, makes this query in every action,
+        // even for a resource that is not yet or no longer configured, and so is not in the CIB.
         if (call.Has("meta") && Id == caller.Resource && caller.GetMetaAttribute(name) is { } fromEnvironment)
             return fromEnvironment;
         if (call.Has("meta")) return CibXml.FindMetaAttribute(RequireResource(await store.ReadAsync()), name);
         if (call.Has("utilization"))
         {
+            // A value that was set at run time overrides the configured one.
             var view = await store.ReadAttributesAsync(name);
             if (view.Attributes.Find(UtilizationAttribute(name)) is { } amount) return amount;
         }
@@ -100,14 +116,17 @@ internal sealed class ResourceTool(ToolCall call, ICibStore store, AgentCaller c
 
     private AttributeName UtilizationAttribute(string name) => new(CibAttributes.ResourceUtilization, Id, name);
 
+    /// <summary>Sets a utilization value, or deletes it if the value is null, and prints Pacemaker's message.</summary>
     private async Task SetUtilizationAsync(string name, string? value)
     {
-        if (Id != caller.Resource) RequireResource(await store.ReadConfigurationAsync());
+        await RequireKnownResourceAsync();
         var view = await store.ReadAttributesAsync(name);
         await store.SetAsync(view, UtilizationAttribute(name), value);
+        // The attributes were read before the write, so they show whether there was an earlier value.
         var isNew = view.Attributes.Find(UtilizationAttribute(name)) is null;
         var option = $"id={Id}-utilization-{name}";
-        if (call.Has("quiet") || (isNew && value is null)) return;
+        var hadNothingToDelete = isNew && value is null;
+        if (call.Has("quiet") || hadNothingToDelete) return;
         terminal.Output.WriteLine(value is null
             ? $"Deleted '{Id}' option: {option} name={name}"
             : $"Set '{Id}' option: {option}{(isNew ? $" set={Id}-utilization" : "")} name={name} value={value}");

@@ -37,16 +37,18 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> ge
     public async Task<int> RunAsync(string tool, IReadOnlyList<string> arguments)
     {
         using var cancellation = new CancellationTokenSource();
+        // As in Pacemaker, CIB_file makes the tools work on that file instead of the running cluster.
         ICibStore store = getVariable("CIB_file") is { Length: > 0 } path
             ? new FileCib(path, _caller.Node ?? Environment.MachineName)
             : new LiveCib(_socket, ReadPolicy.For(_caller), cancellation.Token);
         try
         {
+            // The fencing helper of the DLM (the distributed lock manager) has its own arguments and input.
             if (tool == DlmLaunch.Helper)
                 return await new DlmStonith(store.Cluster, terminal.Error, getVariable).RunAsync(arguments, Console.In);
             var call = new ToolCall(tool, [.. arguments.Select(PlainText.Clean)]);
-            // Many agents treat a failed query as an empty answer, so by default only their action's timeout ends a
-            // call.
+            // Many agents treat a failed query as an empty answer. So a call from an agent gets no default timeout, and
+            // ends at the latest when the agent's action times out. Other callers, which have no action, get one.
             if (call["timeout"] is { } timeout) cancellation.CancelAfter(AttributeTools.ParseDuration(timeout));
             else if (_caller.Action is null) cancellation.CancelAfter(DefaultTimeout);
             return await DispatchAsync(call, store, cancellation.Token);
@@ -54,7 +56,8 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> ge
         catch (UnsupportedCall unsupported)
         {
             terminal.Error.WriteLine($"{tool}: Ocf does not support '{unsupported.Message}'");
-            if (store is LiveCib || _socket is not null) await ReportUnsupportedCallAsync(tool, unsupported.Message);
+            var canReachNode = store is LiveCib || _socket is not null;
+            if (canReachNode) await ReportUnsupportedCallAsync(tool, unsupported.Message);
             return UnsupportedCall.ExitCode;
         }
         catch (Exception fault) when (ExitCodeOf(fault) is { } code)
@@ -65,6 +68,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> ge
         }
     }
 
+    /// <summary>Returns the exit code for an expected failure, or null for any other exception.</summary>
     private static int? ExitCodeOf(Exception fault) => ExitCode.FromException(fault) ?? fault switch
     {
         CommandFailure failure => failure.ExitCode,
@@ -118,6 +122,7 @@ internal sealed class StandInProgram(Terminal terminal, Func<string, string?> ge
         var callerDescription = _caller.Resource is { } resource ? $"the agent of {resource}" : "a program";
         try
         {
+            // The empty name reads no attributes. Only the local node's name is needed.
             var view = await cluster.ReadAttributesAsync("");
             var name = new AttributeName(
                 AttributeName.Transient, view.Node,

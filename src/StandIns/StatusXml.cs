@@ -12,11 +12,16 @@ namespace Ocf.StandIns;
 /// accept it. The schema has no place for the health and warnings, which become XML comments, nor for the components'
 /// own reports.
 /// </summary>
+/// <remarks>
+/// A <see cref="ResourceRow"/> is an active instance, or a resource that is active nowhere, whose <c>Node</c> is then
+/// empty. In a call of <see cref="Element"/>, each (name, value) pair is an XML attribute, and a null part is left out.
+/// </remarks>
 internal static class StatusXml
 {
     /// <summary>The version of Pacemaker's schema that this follows.</summary>
     private const string ApiVersion = "2.25";
 
+    /// <summary>The exit code OCF_ERR_GENERIC of a resource agent.</summary>
     private const int GenericError = 1;
 
     public static void Write(ClusterStatus status, DateTimeOffset now, Stream stream)
@@ -24,6 +29,7 @@ internal static class StatusXml
         using var xml = XmlWriter.Create(stream, XmlOutput.Settings);
         var result = Build(status, now);
         var verdict = status.EvaluateHealth();
+        // Leave out the findings that a node has reported, because Build already lists them among the warnings.
         var findings = verdict.Findings.Where(each => !each.IsReported).Select(each => each.Text).Distinct();
         result.AddFirst(
             new XComment($" health: {verdict.Level.ToLowerName()} "),
@@ -68,7 +74,7 @@ internal static class StatusXml
         Element("nodes_configured", ("number", status.Nodes.Count)),
         Element(
             "resources_configured", ("number", rows.Count), ("disabled", rows.Count(row => row.Resource.IsDisabled)),
-            ("blocked", rows.Count(resource => resource.IsBlocked))));
+            ("blocked", rows.Count(row => row.IsBlocked))));
 
     private static XElement BuildCoordinator(ClusterStatus status)
     {
@@ -93,6 +99,7 @@ internal static class StatusXml
             ("origin", authorParts.ElementAtOrDefault(1) ?? ""));
     }
 
+    /// <summary>Builds an attribute from seconds since 1970. Returns null for zero, which means no time.</summary>
     private static XAttribute? BuildTimeAttribute(string name, long seconds) =>
         seconds == 0 ? null : new XAttribute(name, HumanFormat.UnixTime(seconds));
 
@@ -104,7 +111,7 @@ internal static class StatusXml
             ("maintenance", node.Condition == NodeCondition.Maintenance), ("pending", node.IsPending),
             ("unclean", node.IsUnclean), ("shutdown", false),
             ("expected_up", node.Condition != NodeCondition.Offline), ("is_dc", node.Name == status.Coordinator),
-            ("resources_running", rows.Count(resource => resource.Node == node.Name)),
+            ("resources_running", rows.Count(row => row.Node == node.Name)),
             ("type", node.IsRemote ? "remote" : "member"));
 
     private static string GroupIdOf(ResourceRow row) => row.Resource.Group;
@@ -114,6 +121,8 @@ internal static class StatusXml
     /// </summary>
     private static XElement BuildClone(ClusterStatus status, CloneSummary clone, IEnumerable<ResourceRow> lines)
     {
+        // Each instance of a unique clone is a group with its own id. The instances of an anonymous clone share one id,
+        // so they are numbered by node, as in "db:0" and "db:1".
         var instances = clone.IsUnique
             ? lines.GroupBy(GroupIdOf)
             : lines.GroupBy(each => each.Node).SelectMany(
@@ -136,17 +145,21 @@ internal static class StatusXml
             ("disabled", members.First().Resource.IsDisabled), lines);
     }
 
-    private static XElement BuildResource(ClusterStatus status, ResourceRow row) => Element(
-        "resource", ("id", row.Resource.Id), ("resource_agent", row.Resource.Agent),
-        ("role", row is { State: ResourceState.Started, Resource.InClone.IsPromotable: true }
-            ? "Unpromoted"
-            : row.State.ToString()),
-        ("target_role", row.Resource.IsDisabled ? "Stopped" : "Started"), ("active", row.Node != ""),
-        ("orphaned", false), ("blocked", row.IsBlocked), ("managed", row.IsManaged),
-        ("failed", row.IsFailed), ("failure_ignored", false), ("nodes_running_on", row.Node == "" ? 0 : 1),
-        row.Node == ""
-            ? null
-            : Element("node", ("name", row.Node), ("id", NodeIdOf(status, row.Node)), ("cached", true)));
+    private static XElement BuildResource(ClusterStatus status, ResourceRow row)
+    {
+        var isUnpromoted = row is { State: ResourceState.Started, Resource.InClone.IsPromotable: true };
+        var isActive = row.Node != "";
+        var nodeElement = isActive
+            ? Element("node", ("name", row.Node), ("id", NodeIdOf(status, row.Node)), ("cached", true))
+            : null;
+        return Element(
+            "resource", ("id", row.Resource.Id), ("resource_agent", row.Resource.Agent),
+            ("role", isUnpromoted ? "Unpromoted" : row.State.ToString()),
+            ("target_role", row.Resource.IsDisabled ? "Stopped" : "Started"), ("active", isActive),
+            ("orphaned", false), ("blocked", row.IsBlocked), ("managed", row.IsManaged),
+            ("failed", row.IsFailed), ("failure_ignored", false), ("nodes_running_on", isActive ? 1 : 0),
+            nodeElement);
+    }
 
     private static XElement BuildFailCounts(
         IGrouping<string, (ResourceSummary Resource, InstanceSummary Instance)> node) =>
@@ -167,6 +180,7 @@ internal static class StatusXml
     /// </summary>
     private static XElement BuildFailure(string resource, InstanceSummary failure)
     {
+        // If the status does not say which action failed, report a monitor without an exit code.
         var (action, outcome, code) = failure.Failed ?? new(AgentAction.Monitor, AgentOutcome.Broken, ExitCode: 0);
         if (outcome != AgentOutcome.Exited) code = GenericError;
         var status = outcome switch
@@ -191,6 +205,7 @@ internal static class StatusXml
             _ => "failed",
         }),
         ("extended-status", $"{action.Outcome} {action.Device}".TrimEnd()), ("exit-reason", action.Text),
+        // At is in milliseconds since 1970.
         BuildTimeAttribute("completed", action.At / 1000));
 
     private static XElement BuildBan(LocationSummary ban) => Element(

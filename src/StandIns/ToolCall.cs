@@ -5,12 +5,13 @@ namespace Ocf.StandIns;
 /// </summary>
 internal sealed class ToolCall
 {
-    // The options that all tools have, in the notation of SyntaxOf.
+    // The options that all tools have, in the notation of GetOptionSyntax.
     private const string CommonOptions = "verbose|V version|$ ";
 
     private const string AttributeOptions = "node|N|U|uname= lifetime|l= query|G|get-value update|v|attr-value= "
         + "delete|D|delete-attr quiet|q|Q default|d= id|i|attr-id= ";
 
+    // The given options by long name. An option without a value has the empty string.
     private readonly Dictionary<string, string> _options = [];
 
     // Each section that crm_mon is to include or exclude, in order.
@@ -34,13 +35,15 @@ internal sealed class ToolCall
 
     public string Tool { get; }
 
+    /// <summary>The words that are neither an option nor the value of one.</summary>
     public List<string> Operands { get; } = [];
 
-    /// <summary>The last option, if it lacks its value.</summary>
+    /// <summary>The final word of the call, if it is an option that lacks its required value; otherwise null.</summary>
     public string? OptionWithoutValue { get; private set; }
 
     /// <summary>
-    /// Describes the call if its options are all known, but their combination is unsupported. Null otherwise.
+    /// Describes the call if its options are all known, but their combination is unsupported. Null otherwise. The first
+    /// matching case decides, and <c>ToString()</c> describes the call by listing its options.
     /// </summary>
     public string? UnsupportedForm => Tool switch
     {
@@ -51,6 +54,7 @@ internal sealed class ToolCall
         "crm_mon" when !Has("as-xml") && this["output-as"] != "xml" => "crm_mon without XML output",
         "crm_resource" when (Has("set-parameter") || Has("delete-parameter")) && !Has("utilization") => ToString(),
         "crm_resource" when Has("ban") && !Has("node") => "crm_resource --ban without --node",
+        // Apart from queries, cibadmin is supported only without --xpath, and with no other scope than the constraints.
         "cibadmin" when !Has("query") && (Has("xpath") || this["scope"] is not (null or "constraints")) => ToString(),
         _ => null,
     };
@@ -108,15 +112,20 @@ internal sealed class ToolCall
     {
         var isLong = word[1] == '-';
         var parts = SplitOption(word, isLong);
-        var option = Array.Find(knownOptions, each => each.TrimEnd('=', '?').Split('|').Contains(parts[0]))
-            ?? throw new UnsupportedCall($"{Tool} {(isLong ? "--" : "-")}{parts[0]}");
+        var spelling = parts[0];
+        // Find the option's entry in the syntax, such as "node|N=".
+        var option = Array.Find(knownOptions, each => each.TrimEnd('=', '?').Split('|').Contains(spelling))
+            ?? throw new UnsupportedCall($"{Tool} {(isLong ? "--" : "-")}{spelling}");
         var value = parts.Length > 1 ? parts[1] : null;
-        switch (option[^1])
+        var valueMarker = option[^1];
+        switch (valueMarker)
         {
             case '=' when value is null:
+                // A required value that is not attached is the next word.
                 if (!remainingWords.TryPop(out value)) OptionWithoutValue = word;
                 break;
             case '?' when value is null && remainingWords.TryPeek(out var next) && !next.StartsWith('-'):
+                // An optional value is the next word, unless that word is another option.
                 value = remainingWords.Pop();
                 break;
             case not ('=' or '?') when value is not null:

@@ -4,24 +4,28 @@ using Ocf.Resources;
 
 namespace Ocf.Real;
 
-/// <summary>Translates the status into the frozen form that the released command line reads.</summary>
+/// <summary>
+/// Translates a node's status response (<see cref="StatusTold"/>) into a <see cref="NodeStatus"/>, the frozen form that
+/// the command line of earlier releases reads.
+/// </summary>
 internal static class LegacyStatusTranslator
 {
     public static NodeStatus Translate(StatusTold status, RealNode node)
     {
         var details = status.Details ?? StatusDetails.Empty;
-        // Other members' resources are listed only if exactly the members have reported theirs.
-        var knowsAll =
-            details.View is not null && status.Nodes.All(location => location.HasReported == location.IsMember);
-        var otherMembers = NamesWhere(location => knowsAll && location.IsMember && location.Name != details.Node);
+        // The legacy form lists either the resources of all members, or only those of this node. It lists all if this
+        // node has a view, every member has reported its resources, and no node outside the view has.
+        var hasView = details.View is not null;
+        var knowsAll = hasView && status.Nodes.All(summary => summary.HasReported == summary.IsMember);
+        var otherMembers = NamesWhere(summary => knowsAll && summary.IsMember && summary.Name != details.Node);
         string[] listedNodes = [details.Node, .. otherMembers];
-        var knownOff = NamesWhere(location => details.View is not null && location.Condition == NodeCondition.Offline);
+        var knownOff = NamesWhere(summary => hasView && summary.Condition == NodeCondition.Offline);
         return new NodeStatus(
             Format: NodeStatus.CurrentFormat,
             Cluster: details.Cluster,
             Node: details.Node,
             Nodes: [.. status.Nodes
-                .Select(location => new ConfiguredNode(location.Name, location.Number, location.IsRemote))],
+                .Select(summary => new ConfiguredNode(summary.Name, summary.Number, summary.IsRemote))],
             Incarnation: details.View?.WithRemotes().IncarnationOf(node.Self) ?? 0,
             UptimeMilliseconds: node.Clock.Now.Ticks / TimeSpan.TicksPerMillisecond,
             View: details.View is { } view ? Translate(view, NameOfNode) : null,
@@ -29,32 +33,30 @@ internal static class LegacyStatusTranslator
             Coordinator: details.IsCoordinator,
             Stable: details.IsStable,
             KnowsAll: knowsAll,
-            Standby: NamesWhere(location => location.IsStandby),
+            Standby: NamesWhere(summary => summary.IsStandby),
             Fencing: FencingOf(details, knownOff),
             Resources: [.. from resource in status.Resources from name in listedNodes select Translate(resource, name)],
-            Groups: [.. status.Resources.DistinctBy(location => location.Group).Select(GroupOf)],
+            Groups: [.. status.Resources.DistinctBy(resource => resource.Group).Select(GroupOf)],
             Missing: details.Missing,
             Counters: CountersOf(node))
         {
             Strangers = details.Mismatches,
-            Maintenance = NamesWhere(location => location.IsInMaintenance),
+            Maintenance = NamesWhere(summary => summary.IsInMaintenance),
             Bans = [.. details.Bans.Select(Translate)],
             Moves = [.. details.Moves.Select(Translate)],
             Sections = details.Components,
-            Places =
-                [.. details.Places.Select(location => new PlaceStatus(location.Node, location.Text, location.Score))],
+            Places = [.. details.Places.Select(place => new PlaceStatus(place.Node, place.Text, place.Score))],
         };
 
         string[] NamesWhere(Func<NodeSummary, bool> predicate) =>
-            [.. status.Nodes.Where(predicate).Select(location => location.Name)];
+            [.. status.Nodes.Where(predicate).Select(summary => summary.Name)];
 
-        string NameOfNode(NodeId id) => NamesWhere(location => location.Number == id.Index).FirstOrDefault("");
+        string NameOfNode(NodeId id) => NamesWhere(summary => summary.Number == id.Index).FirstOrDefault("");
     }
 
     private static ViewStatus Translate(View view, Func<NodeId, string> nameOf) => new(
         view.Id.Epoch, nameOf(view.Id.Founder),
-        [.. view.Members
-            .Select(location => new MemberStatus(nameOf(location.Node), location.Incarnation, location.Born))],
+        [.. view.Members.Select(member => new MemberStatus(nameOf(member.Node), member.Incarnation, member.Born))],
         view.LastSeen, view.Level)
     {
         Remotes = view.Remotes.Select(nameOf),
@@ -64,7 +66,8 @@ internal static class LegacyStatusTranslator
     {
         // A resource without an instance on the node is reported as stopped there.
         var instance = resource.Instances.FirstOrDefault(
-            location => location.Node == node, new(node, ResourceState.Stopped, FailCount: 0, Reason: ""));
+            each => each.Node == node, new(node, ResourceState.Stopped, FailCount: 0, Reason: ""));
+        // The legacy form has an empty group for a resource that stands alone, which is a group of its own name.
         return new LocalResourceStatus(
             resource.Id, resource.Group == resource.Id ? "" : resource.Group, resource.Agent, node,
             instance.State.ToString().ToLowerInvariant(), instance.FailCount, instance.Reason)
@@ -73,6 +76,7 @@ internal static class LegacyStatusTranslator
         };
     }
 
+    /// <summary>Builds a group's status from its first resource, which carries the values of the group.</summary>
     private static GroupStatus GroupOf(ResourceSummary first) => new(first.Group, first.IsDisabled, first.Obstacle)
     {
         Unmanaged = !first.IsManaged,

@@ -14,7 +14,9 @@ namespace Ocf.Real;
 /// <param name="Node">The name of the reporting node.</param>
 /// <param name="Coordinator">Whether the reporting node is the coordinator.</param>
 /// <param name="Nodes">All configured nodes.</param>
+/// <param name="View">The reporting node's view; null if it has none.</param>
 /// <param name="KnowsAll">Whether <paramref name="Resources"/> covers every member.</param>
+/// <param name="Standby">The names of the nodes in standby.</param>
 /// <param name="Missing">Messages about agents that the configuration names and this node cannot run.</param>
 public sealed record NodeStatus(
     string Format,
@@ -71,7 +73,8 @@ public sealed record NodeStatus(
             if (why is not (null or "")) return why;
         }
 
-        return order.Do == "lock" && View?.Has(order.Node ?? Node) == true
+        var isLockedNodeStillInView = order.Do == "lock" && View?.Has(order.Node ?? Node) == true;
+        return isLockedNodeStillInView
             ? "the node stays a member while quorum needs its vote, or while it cannot be emptied"
             : null;
     }
@@ -118,11 +121,13 @@ public sealed record ViewStatus(
 }
 
 /// <summary>A member of the view.</summary>
+/// <param name="Born">The epoch in which the member joined.</param>
 public sealed record MemberStatus(string Node, ulong Incarnation, ulong Born);
 
 /// <summary>The state of fencing, as this node knows it.</summary>
 /// <param name="KnownOff">Nodes outside the view that are certainly off.</param>
 /// <param name="Pending">Nodes that this node, as coordinator, is having fenced.</param>
+/// <param name="Reason">The text of the first pending operation; empty if none is pending.</param>
 public sealed record FencingStatus(
     IReadOnlyList<string> KnownOff,
     IReadOnlyList<string> Pending,
@@ -150,6 +155,7 @@ public sealed record FencingEntryStatus(
     string Target, string Coordinator, string Executor, string Device, int Attempt, string Outcome, string Text);
 
 /// <summary>One resource on one node.</summary>
+/// <param name="Group">The resource's group; empty if the resource stands alone.</param>
 /// <param name="State">In lower case: <c>unknown</c>, <c>stopped</c>, <c>starting</c>, <c>started</c>, ...</param>
 public sealed record LocalResourceStatus(
     string Id, string Group, string Agent, string Node, string State, int FailCount, string Reason)
@@ -171,7 +177,7 @@ public sealed record GroupStatus(string Id, bool Disabled, string Obstacle)
     /// <summary>Whether the cluster neither starts nor stops the group.</summary>
     public bool Unmanaged { get; init; }
 
-    /// <summary>Null if the group is no clone, and no instance of one.</summary>
+    /// <summary>The clone that the group is, or is an instance of; null for any other group.</summary>
     public CloneStatus? InClone { get; init; }
 }
 
@@ -200,6 +206,7 @@ public sealed record NodeCounters(
 
 /// <summary>What a client asks of a node: one line of JSON.</summary>
 /// <param name="Do">The verb: <c>status</c>, <c>watch</c>, <c>standby</c>, ...</param>
+/// <param name="Node">The node that the command concerns; null if it names none.</param>
 /// <param name="Seconds">The timeout of an operator's command, or null for the default.</param>
 /// <param name="NoWait">Whether to answer as soon as the command is committed, before it is carried out.</param>
 /// <param name="Message">For <c>tell</c>: the encoded message for a component.</param>
@@ -210,7 +217,8 @@ public sealed record NodeCounters(
 /// <param name="Change">
 /// For <c>foresee-change</c> and <c>reloadable</c>: the text of a <c>ConfigurationChange</c>.
 /// </param>
-/// <param name="Stopped">For <c>foresee-change</c>: the groups that have to stop before it comes into force.</param>
+/// <param name="Stopped">For <c>foresee-change</c>: the groups that must stop before the change takes effect.</param>
+/// <param name="Force">Forces the command: for example, clients on a node cannot veto a command to leave.</param>
 public sealed record ControlRequest(
     string Do,
     string? Node = null,
@@ -257,7 +265,8 @@ public sealed record ControlRequest(
 /// <param name="Nodes">
 /// For <c>without-key</c> and <c>without-former-key</c>: the nodes that have not proved that they hold the key.
 /// </param>
-/// <param name="WasSoAlready">See <see cref="OrderAnswered"/>.</param>
+/// <param name="Cib">The configuration as Pacemaker's XML document, if the request asked for that.</param>
+/// <param name="WasSoAlready">Whether the command changed nothing. See <see cref="OrderAnswered"/>.</param>
 public sealed record ControlAnswer(
     string? Error = null, NodeStatus? Status = null, OperatorOutcome? Outcome = null, string? Shortfall = null,
     RunningConfiguration? Configuration = null, IReadOnlyList<string>? Steps = null,

@@ -5,22 +5,28 @@ using Ocf.Hosting;
 namespace Ocf.Real;
 
 /// <summary>
-/// Encodes and decodes both files of the store, which consist of a header followed by batches. One fsync covers one
-/// batch, so a crash can leave only the last batch incomplete. Damage that is followed by a good batch with a higher
-/// number, or that lies in a completely written batch, is not a torn write. It means that the disk lost confirmed data,
-/// and the store then refuses to open.
+/// Encodes and decodes the two files of a node's store, the journal and the snapshot. Each consists of a header
+/// followed by batches of changes. One fsync covers one batch, so a crash can leave only the last batch incomplete (a
+/// torn write). Damage that is followed by a good batch with a higher number, or that lies in a completely written
+/// batch, is not a torn write. It means that the disk lost confirmed data, and the store then refuses to open.
 /// </summary>
 /// <remarks>
-/// Sizes are in bytes, and numbers are little-endian. Header: magic 8, version 4, CRC 4. Batch: mark 4, length 4, CRC 4
-/// (of all that follows), number 8, and the changes. Change: tag 4, key 8, length 4, and the record's bytes. A deletion
-/// has length -1, followed by the last deleted key 8. Format 1, which is only read, has different changes: tag 1, key
-/// 4, length 4, and the bytes.
+/// The layout, with sizes in bytes and little-endian numbers:
+/// <code>
+/// file header   magic 8, version 4, CRC 4 (of the first 12 bytes)
+/// batch         mark 4, length 4, CRC 4 (of the rest of the batch), number 8, changes
+/// change        tag 4, key 8, length 4, the record's bytes
+/// deletion      tag 4, first deleted key 8, length 4 (always -1), last deleted key 8
+/// old change    tag 1, key 4, length 4, the record's bytes (format 1, which is only read)
+/// </code>
 /// </remarks>
 internal static class Journal
 {
     public const uint Version = 2;
     public const int HeaderLength = 16;
     public const int BatchHeaderLength = 20;
+
+    /// <summary>The first eight bytes of a file: the ASCII text "OFstore" and a line feed.</summary>
     private const ulong Magic = 0x0a_65_72_6f_74_73_46_4f;
 
     /// <summary>The first four bytes of every batch, by which a batch can be found behind a damaged area.</summary>
@@ -30,6 +36,11 @@ internal static class Journal
     private const int DeletionLength = -1;
 
     private const int SectorSize = 512;
+
+    // The offsets of the fields in a batch header. The CRC covers the batch from its number on.
+    private const int BatchLengthOffset = 4;
+    private const int BatchCrcOffset = 8;
+    private const int BatchNumberOffset = 12;
 
     public static byte[] CreateHeader()
     {
@@ -55,14 +66,16 @@ internal static class Journal
             BinaryPrimitives.WriteInt32LittleEndian(changeHeader[12..], change.Bytes?.Length ?? DeletionLength);
             BinaryPrimitives.WriteUInt64LittleEndian(lastKey, change.Last);
             target.Write(changeHeader);
+            // A deletion has no record, and stores the last deleted key in its place.
             target.Write(change.Bytes ?? lastKey);
         }
 
         var batch = target.GetBuffer().AsSpan(start, (int)target.Position - start);
         BinaryPrimitives.WriteUInt32LittleEndian(batch, BatchMark);
-        BinaryPrimitives.WriteInt32LittleEndian(batch[4..], batch.Length);
-        BinaryPrimitives.WriteInt64LittleEndian(batch[12..], number);
-        BinaryPrimitives.WriteUInt32LittleEndian(batch[8..], Crc32.HashToUInt32(batch[12..]));
+        BinaryPrimitives.WriteInt32LittleEndian(batch[BatchLengthOffset..], batch.Length);
+        BinaryPrimitives.WriteInt64LittleEndian(batch[BatchNumberOffset..], number);
+        var crc = Crc32.HashToUInt32(batch[BatchNumberOffset..]);
+        BinaryPrimitives.WriteUInt32LittleEndian(batch[BatchCrcOffset..], crc);
     }
 
     /// <summary>
@@ -102,17 +115,20 @@ internal static class Journal
     /// too short, or with a sector of zeros. Any other bad batch may have been confirmed, and a node that truncated it
     /// would forget a vote or a commit.
     /// </summary>
+    /// <param name="rest">The bytes from the start of the bad batch to the end of the file.</param>
     /// <param name="offset">The offset of <c>rest</c> in the file.</param>
     private static bool WasWrittenWhole(ReadOnlySpan<byte> rest, int offset)
     {
         if (rest.Length < BatchHeaderLength) return false;
-        var length = BinaryPrimitives.ReadInt32LittleEndian(rest[4..]);
-        // Either sign shows that the batch has its full length: the checksum matches all remaining bytes (so the mark
-        // or the length is damaged), or the mark and the length are valid (so the damage is behind them).
-        var isCrcValid = BinaryPrimitives.ReadUInt32LittleEndian(rest[8..]) == Crc32.HashToUInt32(rest[12..]);
+        var length = BinaryPrimitives.ReadInt32LittleEndian(rest[BatchLengthOffset..]);
+        // There are two signs that the batch has its full length. The checksum may match all remaining bytes, so that
+        // only the mark or the length is damaged. Or the mark and the length are valid, and the damage is behind them.
+        var storedCrc = BinaryPrimitives.ReadUInt32LittleEndian(rest[BatchCrcOffset..]);
+        var isCrcValid = storedCrc == Crc32.HashToUInt32(rest[BatchNumberOffset..]);
         var isFramed = BinaryPrimitives.ReadUInt32LittleEndian(rest) == BatchMark
             && length >= BatchHeaderLength && length <= rest.Length;
         if (!isCrcValid && !isFramed) return false;
+        // Without a matching checksum, only the length field says where the batch ends.
         if (!isCrcValid) rest = rest[..length];
         // Look for a sector of zeros. The first step covers only the bytes up to the next sector boundary of the file.
         for (var size = SectorSize - offset % SectorSize; rest.Length > 0; size = SectorSize)
@@ -142,12 +158,13 @@ internal static class Journal
         batch = default;
         if (bytes.Length < BatchHeaderLength || BinaryPrimitives.ReadUInt32LittleEndian(bytes) != BatchMark)
             return false;
-        var length = BinaryPrimitives.ReadInt32LittleEndian(bytes[4..]);
+        var length = BinaryPrimitives.ReadInt32LittleEndian(bytes[BatchLengthOffset..]);
         if (length < BatchHeaderLength || length > bytes.Length) return false;
-        var body = bytes[12..length];
-        if (BinaryPrimitives.ReadUInt32LittleEndian(bytes[8..]) != Crc32.HashToUInt32(body)) return false;
+        // The body is the batch number, followed by the changes.
+        var body = bytes[BatchNumberOffset..length];
+        if (BinaryPrimitives.ReadUInt32LittleEndian(bytes[BatchCrcOffset..]) != Crc32.HashToUInt32(body)) return false;
         var changes = new List<StoreChange>();
-        for (var rest = body[8..]; rest.Length > 0;)
+        for (var rest = body[sizeof(long)..]; rest.Length > 0;)
         {
             var isRead = version == 1 ? TryReadFormat1(ref rest, out var change) : TryReadChange(ref rest, out change);
             if (!isRead) return false;
@@ -158,6 +175,7 @@ internal static class Journal
         return true;
     }
 
+    /// <summary>Reads one change of format 1, and advances <paramref name="rest"/> past it.</summary>
     private static bool TryReadFormat1(ref ReadOnlySpan<byte> rest, out StoreChange change)
     {
         const int headerLength = 9;
@@ -171,6 +189,7 @@ internal static class Journal
         return true;
     }
 
+    /// <summary>Reads one change, and advances <paramref name="rest"/> past it. False if it is malformed.</summary>
     private static bool TryReadChange(ref ReadOnlySpan<byte> rest, out StoreChange change)
     {
         change = default;

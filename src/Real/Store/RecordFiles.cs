@@ -19,7 +19,11 @@ internal sealed class RecordFiles : IDisposable
     private readonly string _directory;
     private readonly MemoryStream _buffer = new();
     private StoredRecords _records = new();
+
+    // The journal, positioned at its end. Null while it is being replaced, and after a replacement has failed.
     private FileStream? _journal;
+
+    // The number of the last batch that was read or appended; zero for an empty store.
     private long _lastBatchNumber;
     private long _snapshotLength;
 
@@ -29,6 +33,8 @@ internal sealed class RecordFiles : IDisposable
     // After a fold has failed for lack of space, the journal length at which to try again.
     private long _retryFoldAtLength;
 
+    /// <summary>Opens or creates the store, loads its records, and prepares the journal for appends.</summary>
+    /// <param name="directory">The node's data directory.</param>
     /// <param name="migration">Converts a store of format 1. If null, such a store is refused.</param>
     public RecordFiles(string directory, StoreMigration? migration = null)
     {
@@ -44,6 +50,8 @@ internal sealed class RecordFiles : IDisposable
         var bytes = File.Exists(JournalPath) ? File.ReadAllBytes(JournalPath) : Journal.CreateHeader();
         var journal = Journal.Read(JournalPath, bytes);
         var version = snapshotVersion ?? journal.Version;
+        // A crash during a migration can leave an old journal beside the new snapshot. That is harmless only if the
+        // snapshot contains all of the journal's batches.
         if (journal.Version != version && journal.Batches.Exists(batch => batch.Number > _lastBatchNumber))
             throw new StoreFault(
                 $"{JournalPath}: format {journal.Version} cannot continue a snapshot of format {version}; "
@@ -51,6 +59,7 @@ internal sealed class RecordFiles : IDisposable
                 + "from one backup");
         foreach (var batch in journal.Batches) ApplyNextBatch(batch);
         TornBytes = bytes.Length - journal.GoodLength;
+        // Give the reserve the size of the store, by which Lend decides whether space is low.
         Reserve.OnWritten(_records.Length, Reserve.PreallocationBytes);
         using (Reserve.Lend())
         {
@@ -73,6 +82,7 @@ internal sealed class RecordFiles : IDisposable
         Reserve.Refill();
     }
 
+    /// <summary>The disk space that is set aside for this store. <c>Lend</c> frees it during a write.</summary>
     public StoreReserve Reserve { get; }
 
     public StoredRecords Records => _records;
@@ -92,18 +102,14 @@ internal sealed class RecordFiles : IDisposable
         _lastBatchNumber++;
         Journal.WriteBatch(_buffer, _lastBatchNumber, changes);
         var end = journal.Position + _buffer.Length;
-        // Keep Reserve.Ahead bytes preallocated beyond the end of the journal, topping up once an eighth has been used.
-        var needsTopUp = _allocatedEnd - end < Reserve.PreallocationBytes * 7 / 8;
-        if (needsTopUp && FileSpace.TryAllocate(
-            journal.SafeFileHandle, JournalPath, _allocatedEnd, end + Reserve.PreallocationBytes))
-            _allocatedEnd = end + Reserve.PreallocationBytes;
+        TopUpPreallocation(journal, end);
         // If the batch does not fit into the preallocated blocks, release the reserve for the duration of the write.
         using (end > _allocatedEnd ? Reserve.Lend(force: true) : default)
             DurableFile.Write(journal, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
         _allocatedEnd = Math.Max(_allocatedEnd, end);
         foreach (var change in changes) _records.Apply(change);
-        // If topping up has kept failing, fold. A new journal reuses the blocks of the old one, so the store can run
-        // indefinitely on a disk that stays full.
+        // A quarter of the preallocation gets used only if topping up has kept failing. Fold then, because a new
+        // journal reuses the blocks of the old one, so the store can run indefinitely on a disk that stays full.
         var isLowOnSpace = _allocatedEnd - end < Reserve.PreallocationBytes * 3 / 4;
         var shouldFold = end >= _retryFoldAtLength && (isLowOnSpace || IsWorthCompacting(end));
         if (shouldFold) Fold(isLowOnSpace);
@@ -123,6 +129,7 @@ internal sealed class RecordFiles : IDisposable
     internal void Fold(bool isLowOnSpace = false)
     {
         using var loan = Reserve.Lend(isLowOnSpace);
+        // Assume that this fold fails, and postpone the next one. Starting the new journal resets the value.
         _retryFoldAtLength = (_journal?.Position ?? 0) + Reserve.PreallocationBytes / 8;
         try
         {
@@ -133,7 +140,21 @@ internal sealed class RecordFiles : IDisposable
             return;
         }
 
+        // Without space for a new journal, go on appending to the old one.
         if (!TryStartJournal(Journal.CreateHeader(), Reserve.PreallocationBytes)) OpenJournal();
+    }
+
+    /// <summary>
+    /// Keeps <see cref="StoreReserve.PreallocationBytes"/> allocated beyond <paramref name="end"/>, the journal's length
+    /// after the next batch. Tops up once an eighth has been used, and does nothing if there is no space.
+    /// </summary>
+    private void TopUpPreallocation(FileStream journal, long end)
+    {
+        var needsTopUp = _allocatedEnd - end < Reserve.PreallocationBytes * 7 / 8;
+        if (!needsTopUp) return;
+        var newAllocatedEnd = end + Reserve.PreallocationBytes;
+        if (FileSpace.TryAllocate(journal.SafeFileHandle, JournalPath, _allocatedEnd, newAllocatedEnd))
+            _allocatedEnd = newAllocatedEnd;
     }
 
     /// <summary>

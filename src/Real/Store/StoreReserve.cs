@@ -3,13 +3,18 @@ using Ocf.Hosting;
 namespace Ocf.Real;
 
 /// <summary>
-/// Reserves space so that the store keeps working when its file system is full. Blocks preallocated past the end of the
-/// journal receive its appends, and no other program can take them. Placeholder files in the folder <c>reserve</c> hold
-/// blocks and inodes for new files. They are released (lent) for the duration of such a write, and during that time
-/// another program may take the space.
+/// Reserves space so that the store keeps working when its file system is full.
 /// </summary>
+/// <remarks>
+/// Space is reserved in two places. Blocks preallocated past the end of the journal receive its appends, and no other
+/// program can take them. Placeholder files in the folder <c>reserve</c> hold blocks and inodes for new files, in two
+/// shares: one for the store's snapshot and journal, and one for configuration files. A writer of a new file gets a
+/// loan: the placeholders are released, the file is written, and disposing of the loan allocates them again. During a
+/// loan, another program may take the space.
+/// </remarks>
 internal sealed class StoreReserve(string directory)
 {
+    /// <summary>The inodes that the two shares hold together.</summary>
     private const int InodeCount = 2 * ReserveShare.InodeCount;
     private const string FolderName = "reserve";
 
@@ -17,8 +22,14 @@ internal sealed class StoreReserve(string directory)
     private readonly ReserveShare _storeShare = new(Path.Combine(directory, FolderName), firstFileNumber: 0);
     private readonly ReserveShare _configurationShare =
         new(Path.Combine(directory, FolderName), ReserveShare.InodeCount);
+
+    // The loans that have not ended yet. The shares are refilled only while there is none.
     private int _activeLoans;
+
+    // The size of the store's live records in bytes, which a new snapshot would need.
     private long _storeLength;
+
+    // Whether the journal has used at least half of its preallocated space.
     private volatile bool _isJournalLow;
     private DiskMeasured? _lastMeasurement;
 
@@ -26,18 +37,20 @@ internal sealed class StoreReserve(string directory)
     public long PreallocationBytes { get; } = ChoosePreallocation(directory);
 
     /// <summary>
-    /// Whether the file system has less free space, or fewer free inodes, than the reserve folder should hold.
+    /// Whether the file system has less free space, or fewer free inodes, than the reserve folder should hold. A file
+    /// system that reports a total of zero bytes or zero inodes (<c>Files</c>) is not judged by that measure.
     /// </summary>
     public bool IsSpaceLow => FileSpace.Measure(directory) is { Bytes: > 0 } space
         && (space.UsableBytes < TargetBytes || (space.Files > 0 && space.FreeFiles < InodeCount));
 
-    /// <summary>
-    /// The bytes to reserve: enough for a new snapshot, a new journal, and the journal's share again for configuration
-    /// files.
-    /// </summary>
-    private long TargetBytes => Volatile.Read(ref _storeLength) + 2 * PreallocationBytes;
+    /// <summary>The bytes that both shares should hold. The configuration share is as large as a new journal.</summary>
+    private long TargetBytes => StoreShareBytes + PreallocationBytes;
+
+    /// <summary>The bytes that the store's share should hold: enough for a new snapshot and a new journal.</summary>
+    private long StoreShareBytes => Volatile.Read(ref _storeLength) + PreallocationBytes;
 
     /// <summary>Records the size of the store, and whether the journal has used half its preallocated space.</summary>
+    /// <param name="storeLength">The size of the live records in bytes.</param>
     /// <param name="preallocatedBytesLeft">The bytes that remain preallocated past the end of the journal.</param>
     public void OnWritten(long storeLength, long preallocatedBytesLeft)
     {
@@ -48,13 +61,14 @@ internal sealed class StoreReserve(string directory)
     /// <summary>Resets the journal's state, because the next incarnation preallocates a journal of its own.</summary>
     public void OnClosed() => _isJournalLow = false;
 
-    /// <summary>Frees the folder's space if the file system has little else, until the result is disposed.</summary>
+    /// <summary>Releases both shares until the result is disposed, but only if space is low.</summary>
     /// <param name="force">True to free it in any case, because an allocation has already failed.</param>
     public Loan Lend(bool force = false) => force || IsSpaceLow ? Release(_storeShare, _configurationShare) : default;
 
     /// <summary>
     /// Like <c>Lend</c>, but frees only the share for configuration files. A program that floods the disk takes all
-    /// space that is freed, so these files must not use the store's share, without which the node has to leave.
+    /// space that is freed. Freeing the store's share here could therefore lose it, and without that share the node
+    /// has to leave the cluster.
     /// </summary>
     public Loan LendForConfigurationFiles() => IsSpaceLow ? Release(_configurationShare) : default;
 
@@ -81,7 +95,7 @@ internal sealed class StoreReserve(string directory)
             }
 
             IgnoreIoErrors(AllocateShares);
-            var hasReserve = !_isJournalLow && _storeShare.IsHalfAllocated(TargetBytes - PreallocationBytes);
+            var hasReserve = !_isJournalLow && _storeShare.IsHalfAllocated(StoreShareBytes);
             _lastMeasurement = FileSpace.Measure(directory) is { Bytes: > 0 } space
                 ? new DiskMeasured(space.Bytes, space.FreeBytes, space.Files, space.FreeFiles, hasReserve)
                 : null;
@@ -114,7 +128,7 @@ internal sealed class StoreReserve(string directory)
 
     private void AllocateShares()
     {
-        _storeShare.Allocate(TargetBytes - PreallocationBytes);
+        _storeShare.Allocate(StoreShareBytes);
         _configurationShare.Allocate(PreallocationBytes);
     }
 

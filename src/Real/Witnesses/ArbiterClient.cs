@@ -7,8 +7,17 @@ namespace Ocf.Real;
 
 /// <summary>
 /// A node's connection to one arbiter. A request opens it if necessary, and the arbiter answers in the order of the
-/// requests. Core decides when to try again.
+/// requests. This class does not retry a failed request; the components that send requests decide when to.
 /// </summary>
+/// <remarks>
+/// One background task (<see cref="RunAsync"/>) runs a connection through these steps:
+/// <list type="number">
+/// <item>Connect by TCP, and authenticate by TLS with an identity that is derived from the cluster key.</item>
+/// <item>Send a hello, which names the node and announces the current key. The arbiter accepts or refuses it.</item>
+/// <item>Send all pending requests, and match each answer with the oldest pending request.</item>
+/// <item>When the connection ends, fail the pending requests, unless <see cref="_mustReconnect"/> is set.</item>
+/// </list>
+/// </remarks>
 /// <param name="getKey">Returns the cluster's current key.</param>
 /// <param name="addressStore">
 /// Persists the arbiter's address, for a start during which the name service is down.
@@ -35,7 +44,12 @@ internal sealed class ArbiterClient(
 
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _disposed = new();
+
+    // The requests that have no answer yet, oldest first, whether or not they have been sent.
     private readonly Queue<(byte[] Frame, TaskCompletionSource<byte[]> Answer)> _pending = new();
+
+    // Looks up the arbiter's host name. Unlike addressStore it persists nothing, so that only an address which has
+    // passed authentication is written to disk.
     private readonly HostNames _resolvedNames = new(dataDirectory: null) { Resolver = addressStore.Resolver };
 
     // Whether the task that connects and exchanges frames is running. There is at most one.
@@ -49,14 +63,17 @@ internal sealed class ArbiterClient(
     private bool _mustReconnect;
 
     // The remaining fields are written only by the single running connection task.
-    // The address at which the arbiter last passed authentication, and the address of the latest TCP connection.
+
+    // The address at which the arbiter last passed authentication; null if none is known.
     private IPAddress? _lastGoodAddress = addressStore.LastAddressOf(arbiter);
+
+    // The address of the latest TCP connection, which may not have passed authentication yet.
     private IPAddress? _connectedAddress;
 
     // The TLS identity that the arbiter last accepted from this node.
     private TlsIdentity? _acceptedIdentity;
 
-    // Set if the last handshake failed, because the last good address may now belong to another machine.
+    // Set if the last handshake failed. The last good address is then tried last, as another machine may have it now.
     private bool _hasHandshakeFailed;
 
     // The cluster key that the last accepted hello announced.
@@ -81,11 +98,14 @@ internal sealed class ArbiterClient(
             _session?.Idle.Change(MaxIdle, Timeout.InfiniteTimeSpan);
             if (_session is { } session && !ReferenceEquals(session.Key, getKey()))
             {
+                // The session uses an outdated key. If the new request is the only pending one, closing the session
+                // loses no answer, and the request can wait for the next connection.
                 _session = null;
                 _mustReconnect = _pending.Count == 1;
                 session.Connection.Close("the cluster key has changed");
             }
 
+            // Without a session, the connection task sends the request once it has connected.
             _session?.Connection.Send(frame);
             if (!_isRunning) _ = Task.Run(RunAsync);
             _isRunning = true;
@@ -113,14 +133,15 @@ internal sealed class ArbiterClient(
         lock (_lock)
         {
             _session = null;
-            _isRunning = _mustReconnect;
-            _mustReconnect = false;
-            if (_isRunning)
+            if (_mustReconnect)
             {
+                _mustReconnect = false;
+                _isRunning = true;
                 _ = Task.Run(RunAsync);
                 return;
             }
 
+            _isRunning = false;
             while (_pending.TryDequeue(out var unanswered))
                 unanswered.Answer.SetResult(ArbiterFrames.Encode(message: null, reason));
         }
@@ -166,8 +187,8 @@ internal sealed class ArbiterClient(
         var previousIdentity = currentKey.Former is { } previous ? TlsIdentity.FromClusterKey(previous) : null;
         foreach (var olderIdentity in new[] { previousIdentity, _acceptedIdentity })
         {
-            if (connection is not null || olderIdentity is null || olderIdentity.Fingerprint == identity.Fingerprint)
-                continue;
+            var isAccepted = connection is not null;
+            if (isAccepted || olderIdentity is null || olderIdentity.Fingerprint == identity.Fingerprint) continue;
             var introduction = await SendHelloAsync(olderIdentity, hello).ConfigureAwait(false);
             introduction.Connection?.Dispose();
             (connection, refusal) = await SendHelloAsync(identity, hello).ConfigureAwait(false);
@@ -193,6 +214,7 @@ internal sealed class ArbiterClient(
             _hasHandshakeFailed = false;
             await connection.WriteAsync(hello.ToFrame()).ConfigureAwait(false);
             var refusal = await connection.ReadAsync().ConfigureAwait(false);
+            // The arbiter accepts a hello with an empty frame. Any other frame holds the reason for its refusal.
             if (refusal is []) return (connection, "");
             connection.Dispose();
             return (null, ArbiterFrames.DecodeText(refusal));

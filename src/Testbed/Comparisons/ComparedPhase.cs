@@ -4,11 +4,15 @@ using Ocf.Lab;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Compares what Pacemaker and Ocf did in one phase of a scenario. A phase lies between two points at which both stacks
-/// had settled. The comparison covers final placement, fencing, agent actions and their order, probes, monitors,
-/// notifications and the agents' environment. An instance here is a resource on a particular node.
+/// Compares what the two stacks, Pacemaker and Ocf, did in one phase of a scenario. A phase lies between two points at
+/// which both stacks had settled. The comparison covers final placement, fencing, agent actions and their order,
+/// probes, monitors, notifications and the agents' environment. An instance here is a resource on a particular node. A
+/// call is any run of an agent, and an action is a call that changes a resource: no probe, monitor or notification.
 /// </summary>
 /// <param name="Line">The line of the phase's first step; 0 for the start of the cluster.</param>
+/// <param name="Verb">The verb of the phase's step, such as <c>unmanage</c>.</param>
+/// <param name="Pacemaker">The part of Pacemaker's recording that lies in this phase.</param>
+/// <param name="Ocf">The part of Ocf's recording that lies in this phase.</param>
 /// <param name="ConfigBefore">The configuration before the step, which determines the order of stops.</param>
 /// <param name="ConfigAfter">The configuration after the step.</param>
 internal sealed record ComparedPhase(
@@ -56,7 +60,8 @@ internal sealed record ComparedPhase(
     public bool HasQuorum(string node) => Ocf.Views.Any(view => view.IsQuorate && view.Members.Contains(node));
 
     /// <summary>
-    /// Returns whether one of the nodes has lost the other. A node that left cleanly does not count as lost.
+    /// Returns whether one of the nodes has lost the other on Ocf: they share no view, and one of them was fenced or is
+    /// in a view without quorum. A node that left cleanly does not count as lost.
     /// </summary>
     public bool AreSeparated(string one, string other)
     {
@@ -79,13 +84,15 @@ internal sealed record ComparedPhase(
     private static string DescribeProbes(Reaction stack, string resource, string node) =>
         stack.CallsOf(resource, node, "probe").Any() ? "probe" : "";
 
-    private bool HasSameActions((string Resource, string Node) instance) =>
-        DescribeActions(Pacemaker, instance.Resource, instance.Node) == DescribeActions(
-            Ocf, instance.Resource, instance.Node);
+    private bool HasSameActions((string Resource, string Node) instance)
+    {
+        var (resource, node) = instance;
+        return DescribeActions(Pacemaker, resource, node) == DescribeActions(Ocf, resource, node);
+    }
 
     /// <summary>
-    /// Returns whether both stacks ran the same actions for the resource on every node; otherwise its notifications
-    /// must differ. Fenced nodes are ignored, because they may have got more or less far in stopping.
+    /// Returns whether both stacks ran the same actions for the resource on every node. Only then can its notifications
+    /// be expected to agree. Fenced nodes are ignored, because how far they got in stopping depends on timing.
     /// </summary>
     private bool HasSameActionsOnAllNodes(string resource) =>
         Instances.Where(each => each.Resource == resource && !Ocf.HasFenced(each.Node)).All(HasSameActions);
@@ -123,6 +130,10 @@ internal sealed record ComparedPhase(
             First = first.Ocf,
         };
 
+    /// <summary>
+    /// Returns whether <paramref name="then"/> may have to wait for <paramref name="first"/>. A fencing must precede a
+    /// takeover. Stops and demotions follow the old configuration, and all other actions follow the new one.
+    /// </summary>
     private bool IsOrderSignificant(RecordedCall first, RecordedCall then)
     {
         if (first.Action == "fence") return IsTakeover(then, first.Node);
@@ -138,7 +149,8 @@ internal sealed record ComparedPhase(
             return Ocf.PlacementBefore.Contains(new(call.Resource, lostNode, IsPromoted: true));
         if (call.Action != "start") return false;
         var ranOnLostNode = Ocf.PlacementBefore.Any(each => (each.Resource, each.Node) == (call.Resource, lostNode));
-        return ranOnLostNode && !Ocf.CallsOf(call.Resource, lostNode, "stop").Any(stop => stop.ExitCode == 0);
+        var wasStoppedCleanly = Ocf.CallsOf(call.Resource, lostNode, "stop").Any(stop => stop.ExitCode == 0);
+        return ranOnLostNode && !wasStoppedCleanly;
     }
 
     /// <summary>
@@ -150,6 +162,7 @@ internal sealed record ComparedPhase(
         return SelectCalls(Pacemaker)
             .Join(SelectCalls(Ocf), fencing => fencing.Node, fencing => fencing.Node, (theirs, ours) => (theirs, ours));
 
+        // The subject of a fencing is the node that was fenced.
         static IEnumerable<RecordedCall> SelectCalls(Reaction stack) =>
             stack.Fencings.DistinctBy(each => each.Subject).Select(
                 fencing => new RecordedCall(
@@ -157,23 +170,29 @@ internal sealed record ComparedPhase(
                     new Dictionary<string, string>()) { End = fencing.At });
     }
 
-    /// <summary>Finds instances that one stack monitored on time, while the other missed two intervals.</summary>
+    /// <summary>
+    /// Finds instances that one stack monitored on time, while the other missed two intervals. A stack's silence is the
+    /// time from its last call for the instance to the end of the phase.
+    /// </summary>
     private IEnumerable<Difference> CompareMonitors() =>
         from instance in Pacemaker.PlacementAfter.Intersect(Ocf.PlacementAfter)
+        // The interval gets one second of tolerance. It is null for a deleted resource, which fails both tests below.
         let interval = ConfigAfter[instance.Resource]?.Monitor.TotalSeconds + 1
         let pacemakerSilence = Pacemaker.GetSecondsSinceLastCall(instance)
         let ocfSilence = Ocf.GetSecondsSinceLastCall(instance)
         where Math.Min(pacemakerSilence, ocfSilence) < interval
         where Math.Max(pacemakerSilence, ocfSilence) > 2 * interval
         let isPacemakerOnTime = pacemakerSilence < ocfSilence
-        where (isPacemakerOnTime ? Pacemaker : Ocf).CallsOf(instance.Resource, instance.Node, "monitor").Any()
+        let onTimeStack = isPacemakerOnTime ? Pacemaker : Ocf
+        // A short silence may come from another call, such as a start, so demand a real monitor.
+        where onTimeStack.CallsOf(instance.Resource, instance.Node, "monitor").Any()
         select new Difference(
             DifferenceKind.Monitors, instance.Resource, instance.Node, isPacemakerOnTime ? "monitor" : "",
             isPacemakerOnTime ? "" : "monitor");
 
     /// <summary>
     /// Compares the notifications. One call may announce several actions, so each announced action is compared
-    /// separately.
+    /// separately: for each receiving instance, action, node of that action (the peer), and type.
     /// </summary>
     private IEnumerable<Difference> CompareNotifications() =>
         from instance in Instances
@@ -188,8 +207,8 @@ internal sealed record ComparedPhase(
 
     /// <summary>Returns whether the call notifies of an action on a node, as <c>pre</c> or <c>post</c>.</summary>
     private static bool IsNotificationOf(RecordedCall call, string type, string action, string node) =>
-        (Reaction.GetMetaAttribute(call, "notify_type"), Reaction.GetMetaAttribute(call, "notify_operation")) == (type,
-            action)
+        Reaction.GetMetaAttribute(call, "notify_type") == type
+        && Reaction.GetMetaAttribute(call, "notify_operation") == action
         && Reaction.GetMetaAttribute(call, $"notify_{action}_uname").Split(' ').Contains(node);
 
     /// <summary>Compares the environment variables of matching calls, if the variables of both were recorded.</summary>
@@ -200,6 +219,7 @@ internal sealed record ComparedPhase(
         let onPacemaker = GetNormalizedVariable(pair.Pacemaker, name)
         let onOcf = GetNormalizedVariable(pair.Ocf, name)
         where onPacemaker != onOcf
+        // The notification lists name the actions on other nodes, so they are comparable only if those agree.
         where !name.Contains("_notify_", StringComparison.Ordinal) || HasSameActionsOnAllNodes(pair.Ocf.Resource)
         select new Difference(DifferenceKind.Environment, pair.Ocf.Resource, pair.Ocf.Node, onPacemaker, onOcf)
         {
@@ -225,8 +245,12 @@ internal sealed record ComparedPhase(
             var calls = stack.CallsOf(instance.Resource, instance.Node, action);
             if (action == "probe") return calls;
             if (action == "monitor")
-                return calls.Where(
-                    call => call.Begin > stack.ActionsOf(instance.Resource, instance.Node).LastOrDefault()?.Begin);
+            {
+                // Null if the instance had no action in this phase. No monitor is selected then.
+                var lastActionBegin = stack.ActionsOf(instance.Resource, instance.Node).LastOrDefault()?.Begin;
+                return calls.Where(call => call.Begin > lastActionBegin);
+            }
+
             return calls.Where(IsPostPromote).TakeLast(1);
 
             bool IsPostPromote(RecordedCall call) =>

@@ -8,10 +8,13 @@ namespace Ocf.TestbedCli;
 /// <param name="showsAll">Also prints each known difference, and the actions of both stacks.</param>
 internal sealed class ComparisonReport(TextWriter output, bool showsAll)
 {
+    // For the name of each known difference, the number of phases in which it occurred.
     private readonly SortedDictionary<string, int> _phasesByKnownDifference = new(StringComparer.Ordinal);
     private int _scenarios;
     private int _comparedPhases;
     private int _skippedPhases;
+
+    // The differences that match no KnownDifference. Any of them fails the comparison.
     private int _unlistedDifferences;
     private int _unfinishedScenarios;
 
@@ -63,7 +66,9 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
         {
             // Shorten the output: all calls repeat the same environment differences, and a known difference in order
             // changes no outcome.
-            var shown = sameName.Where(each => sameName.Key is null || showsAll || each.Kind <= DifferenceKind.Actions)
+            // So a known difference is shown by default only if it is in placement, fencing or actions.
+            var showsEveryKind = sameName.Key is null || showsAll;
+            var shown = sameName.Where(each => showsEveryKind || ChangesOutcome(each.Kind))
                 .DistinctBy(each => each.Variable == "" ? Describe(each) : each.Variable)
                 .ToList();
             foreach (var each in shown) output.WriteLine($"    {sameName.Key ?? "UNLISTED"}: {Describe(each)}");
@@ -71,16 +76,21 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
             else _phasesByKnownDifference[sameName.Key] = _phasesByKnownDifference.GetValueOrDefault(sameName.Key) + 1;
         }
 
-        var showsActions = showsAll || byName.Contains(null);
+        var hasUnlistedDifference = byName.Contains(null);
+        var showsActions = showsAll || hasUnlistedDifference;
         WriteReaction("Pacemaker", phase.Pacemaker, showsActions);
         WriteReaction("Ocf", phase.Ocf, showsActions);
         var interrupted = phase.Pacemaker.Outages.Concat(phase.Ocf.Outages).Select(each => each.Resource).Distinct();
         var downtimes = interrupted
             .Select(id => $"{id} {FormatDowntime(phase.Pacemaker, id)} / {FormatDowntime(phase.Ocf, id)}")
             .ToList();
+        // The start of the cluster (line 0) gets no line of downtimes.
         if (phase.Line > 0 && downtimes.Count > 0)
             output.WriteLine($"    downtime in seconds, Pacemaker / Ocf: {string.Join(", ", downtimes)}");
     }
+
+    private static bool ChangesOutcome(DifferenceKind kind) =>
+        kind is DifferenceKind.Placement or DifferenceKind.Fencing or DifferenceKind.Actions;
 
     /// <summary>Prints the commands that a stack refused and, if asked, its actions and fencings by time.</summary>
     private void WriteReaction(string stack, Reaction reaction, bool withActions)
@@ -105,6 +115,8 @@ internal sealed class ComparisonReport(TextWriter output, bool showsAll)
     private static string Describe(Difference diff)
     {
         var place = $"{diff.Resource}@{diff.Node}";
+        // The fields Pacemaker and Ocf say what each stack did, and are empty if it did nothing. For a notification,
+        // only one of them is set, so their concatenation below is its type: "pre" or "post".
         var onlyStack = diff.Ocf == "" ? "only Pacemaker" : "only Ocf";
         return diff.Kind switch
         {

@@ -15,6 +15,7 @@ namespace Ocf.TestbedCli;
 internal sealed class Dependencies
 {
     private readonly Dictionary<string, Resource> _resources;
+    // Each entry says that Action on the resource First must end before ThenAction on the resource Then begins.
     private readonly HashSet<(string Action, string First, string ThenAction, string Then)> _orders = [];
     // The pairs of resources that must not share a node, each in both directions.
     private readonly HashSet<(string, string)> _antiColocations = [];
@@ -35,6 +36,7 @@ internal sealed class Dependencies
     private IEnumerable<(string, string)> StartOrderEdges =>
         _orders.Where(each => !IsStopOrDemote(each.Action)).Select(each => (each.First, each.Then));
 
+    /// <summary>The resource with this id; null if this configuration has none.</summary>
     public Resource? this[string id] => _resources.GetValueOrDefault(id);
 
     public static bool IsStopOrDemote(string action) => action is "stop" or "demote";
@@ -42,17 +44,21 @@ internal sealed class Dependencies
     /// <summary>Returns whether <paramref name="then"/> may have to wait for <paramref name="first"/>.</summary>
     public bool AreOrdered(RecordedCall first, RecordedCall then)
     {
+        // In a handover, the first action frees a role or a node, and the second one occupies it.
         var isHandover = IsStopOrDemote(first.Action) && then.Action is "start" or "promote" or "migrate_from";
         if (first.Resource == then.Resource)
         {
+            // The actions of one instance are compared as a sequence, and not here.
             if (first.Node == then.Node) return false;
-            return isHandover || (first.Action, then.Action)
+            var isOrderedAcrossNodes = (first.Action, then.Action)
                 is ("demote", "stop") or ("start", "promote") or ("migrate_to", "migrate_from");
+            return isHandover || isOrderedAcrossNodes;
         }
 
+        // For order constraints, arriving by migration counts as a start.
         var thenAction = then.Action == "migrate_from" ? "start" : then.Action;
-        return _orders.Contains((first.Action, first.Resource, thenAction, then.Resource))
-            || (isHandover && first.Node == then.Node && CompeteForNode(first.Resource, then.Resource));
+        if (_orders.Contains((first.Action, first.Resource, thenAction, then.Resource))) return true;
+        return isHandover && first.Node == then.Node && CompeteForNode(first.Resource, then.Resource);
     }
 
     /// <summary>
@@ -60,7 +66,7 @@ internal sealed class Dependencies
     /// </summary>
     public bool IsOrderedAfter(string resource, string other) => HasPath(other, resource, StartOrderEdges);
 
-    /// <summary>Like <c>Follows</c>, but the chain may also contain colocation constraints.</summary>
+    /// <summary>Like <see cref="IsOrderedAfter"/>, but the chain may also contain colocation constraints.</summary>
     public bool DependsOn(string resource, string other) => HasPath(other, resource, StartOrderEdges.Concat(
         from each in Cluster.Colocations
         from primary in GetPrimitives(each.Primary)
@@ -76,7 +82,13 @@ internal sealed class Dependencies
     {
         List<string> reached = [from];
         var next = edges.ToLookup(each => each.From, each => each.To);
-        for (var i = 0; i < reached.Count; i++) reached.AddRange([.. next[reached[i]].Except(reached)]);
+        // The list is also the queue: it grows while the loop walks through it.
+        for (var i = 0; i < reached.Count; i++)
+        {
+            var newlyReached = next[reached[i]].Except(reached).ToList();
+            reached.AddRange(newlyReached);
+        }
+
         return reached.Contains(to);
     }
 
@@ -119,6 +131,9 @@ internal sealed class Dependencies
                     _antiColocations.UnionWith([(dependent, primary), (primary, dependent)]);
     }
 
+    /// <summary>
+    /// Adds an order. A symmetrical one also holds in reverse: "start a, then start b" implies "stop b, then stop a".
+    /// </summary>
     private void AddOrder(string action, string first, string thenAction, string then, bool isSymmetrical)
     {
         _orders.Add((action, first, thenAction, then));

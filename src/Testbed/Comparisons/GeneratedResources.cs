@@ -3,8 +3,8 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Generates random resources and constraints for three nodes. The stacks may break ties differently, so the
-/// preferences are distinct powers of two, whose sums never tie.
+/// Generates random resources and constraints for three nodes, as YAML for a scenario that compares Ocf with Pacemaker.
+/// The two may break ties differently, so the location scores are distinct powers of two, whose sums never tie.
 /// </summary>
 internal sealed class GeneratedResources
 {
@@ -20,6 +20,7 @@ internal sealed class GeneratedResources
         var count = random.Between(2, 4);
         for (var i = 0; i < count; i++)
         {
+            // A shape that is listed twice is twice as likely.
             var shape = i == 0
                 ? random.OneOf(Shape.Promotable, Shape.Promotable, Shape.Clone, Shape.Group, Shape.Primitive)
                 : random.OneOf(Shape.Primitive, Shape.Primitive, Shape.Group, Shape.Clone, Shape.Migrating);
@@ -51,10 +52,13 @@ internal sealed class GeneratedResources
     private void AddResource(Item item)
     {
         var firstNode = _random.Below(3);
+        // Adding 1 or 2 gives one of the other two nodes.
         var secondNode = (firstNode + _random.Between(1, 2)) % 3;
         var placement = item.IsClone
             ? ChooseCloneOptions(item.Shape)
+            // The text of a preference is, for example: prefer: {n1: 8, n3: 4}
             : $"prefer: {{n{firstNode + 1}: {2 * _nextScore}, n{secondNode + 1}: {_nextScore}}}";
+        // Skip both powers of two that belong to this item.
         _nextScore *= 4;
         var members = item.Members.Select(id => GeneratePrimitive(id, item.Shape)).ToList();
         Resources.Add(item.Shape == Shape.Group
@@ -85,9 +89,12 @@ internal sealed class GeneratedResources
     /// <summary>Adds an order constraint, a colocation, or both, between the item and an earlier one.</summary>
     private void AddConstraints(Item item, Item earlier)
     {
+        // An item that is no clone follows the promoted instance of a promotable clone.
         var followsRole = earlier.Shape == Shape.Promotable && !item.IsClone;
         var order = $"order: {(followsRole ? "promote" : "start")} {earlier.Id} then start {item.Id}";
         var colocation = $"colocation: {item.Id} with {(followsRole ? "promoted " : "")}{earlier.Id}";
+        // Choose one of six cases. A clone is never colocated with a resource that is no clone. An anti-colocation
+        // (case 2) must leave the item a node, so it is not used against all instances of a clone.
         string[] chosen = _random.Below(6) switch
         {
             _ when item.IsClone && !earlier.IsClone => [order],

@@ -9,9 +9,26 @@ namespace Ocf.TestbedCli;
 /// a bug cannot be mistaken for it.
 /// </summary>
 /// <remarks>
-/// A predicate gets one difference and the phase in which it occurred. The difference's <c>Pacemaker</c> and <c>Ocf</c>
-/// describe what that stack did, such as <c>stop start</c>, and are empty if it did nothing. A "user" is a resource
-/// that is ordered after another one, its "provider".
+/// <para>
+/// A predicate gets one difference and the phase in which it occurred. The difference concerns one instance: its
+/// <c>Resource</c> on its <c>Node</c>. Its <c>Pacemaker</c> and <c>Ocf</c> describe what that stack did, and are empty
+/// if it did nothing. Their meaning depends on the difference's <c>Kind</c>:
+/// </para>
+/// <list type="bullet">
+/// <item><c>Placement</c>: the instance's final role, <c>started</c> or <c>promoted</c>.</item>
+/// <item><c>Actions</c>: the actions in order, with any exit code other than 0, as in <c>stop start(1)</c>.</item>
+/// <item><c>Probes</c> and <c>Monitors</c>: not empty for the stack that probed or monitored the instance.</item>
+/// <item><c>Order</c>: <c>waits</c> for the stack on which <c>Action</c> waited for the call <c>First</c>.</item>
+/// <item>
+/// <c>Notifications</c>: <c>pre</c> or <c>post</c> for the stack that notified the instance of <c>Action</c> on the
+/// node <c>Peer</c>.
+/// </item>
+/// </list>
+/// <para>
+/// A "user" is a resource that is ordered after another one, its "provider". <c>IsOrderedAfter(user, provider)</c>
+/// tests this, and is also true if both are the same resource. <c>ConfigBefore[id]</c> and <c>ConfigAfter[id]</c> are
+/// null if that configuration lacks the resource, and <c>CloneOptions</c> is null for a resource that is no clone.
+/// </para>
 /// </remarks>
 internal sealed record KnownDifference(string Name, Func<Difference, ComparedPhase, bool> Matches)
 {
@@ -91,6 +108,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
             && !phase.Ocf.HasActionsFor(each.Resource)
             && phase.ConfigAfter.IsOrderedAfter(diff.Resource, each.Resource));
 
+        // A resource keeps its id in the scenario after a rename. Only its id in the configuration changes.
         bool IsRenamed(string id) => phase.ConfigBefore[id] is { } previous && phase.ConfigAfter[id]?.Id != previous.Id;
     }
 
@@ -174,10 +192,12 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// Matches notifications of the demotion or stop of a lost node's instance. It does not match a <c>post-stop</c>
     /// that is missing on a node with quorum, because Ocf must send that one.
     /// </summary>
-    private static bool IsNotificationOfLostInstance(Difference diff, ComparedPhase phase) =>
-        diff is { Kind: Notifications, Action: "demote" or "stop" }
-        && phase.AreSeparated(diff.Peer, diff.Node)
-        && !(diff is { Action: "stop", Pacemaker: "post" } && phase.HasQuorum(diff.Node));
+    private static bool IsNotificationOfLostInstance(Difference diff, ComparedPhase phase)
+    {
+        if (diff is not { Kind: Notifications, Action: "demote" or "stop" }) return false;
+        var isRequiredOfOcf = diff is { Action: "stop", Pacemaker: "post" } && phase.HasQuorum(diff.Node);
+        return phase.AreSeparated(diff.Peer, diff.Node) && !isRequiredOfOcf;
+    }
 
     /// <summary>Matches a <c>post-stop</c> that an instance missed because Ocf stopped it before the fencing.</summary>
     private static bool IsStoppedBeforePeerWasFenced(Difference diff, ComparedPhase phase) =>
@@ -190,7 +210,10 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
         diff is { Kind: Notifications, Ocf: "", Pacemaker: "post", Action: "demote" or "promote" }
         && phase.Ocf.HasFailed(diff.Resource, diff.Node);
 
-    /// <summary>Matches a notification that an instance missed because the instances changed in turns.</summary>
+    /// <summary>
+    /// Matches a notification that an instance missed because it was not running. One stack starts or stops the
+    /// instances of a clone together, and the other does so in turns.
+    /// </summary>
     private static bool IsNotificationMissedWhileStopped(Difference diff, ComparedPhase phase)
     {
         if (diff is not { Kind: Notifications, Action: "start" or "stop" } || diff.Peer == diff.Node) return false;
@@ -199,10 +222,13 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     }
 
     /// <summary>Matches a <c>pre-start</c> of Ocf that names an instance which started in an earlier turn.</summary>
-    private static bool IsRepeatedPreStart(Difference diff, ComparedPhase phase) =>
-        diff is { Kind: Notifications, Action: "start", Ocf: "pre" }
-        && phase.Ocf.CallsOf(diff.Resource, diff.Peer, "start").Any(done => phase.Ocf.Actions.Any(
-            later => (later.Resource, later.Action) == (diff.Resource, "start") && later.Begin > done.End));
+    private static bool IsRepeatedPreStart(Difference diff, ComparedPhase phase)
+    {
+        if (diff is not { Kind: Notifications, Action: "start", Ocf: "pre" }) return false;
+        var allStarts = phase.Ocf.Actions.Where(call => call.Resource == diff.Resource && call.Action == "start");
+        return phase.Ocf.CallsOf(diff.Resource, diff.Peer, "start")
+            .Any(peerStart => allStarts.Any(laterStart => laterStart.Begin > peerStart.End));
+    }
 
     /// <summary>Matches Pacemaker's <c>pre-start</c> for an instance that its probe then finds running.</summary>
     private static bool IsPreStartOfRunningInstance(Difference diff, ComparedPhase phase) =>
@@ -219,9 +245,12 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// </summary>
     private static bool FollowsNewInstance(Difference diff, ComparedPhase phase) =>
         phase.ConfigAfter[diff.Resource]?.CloneOptions is { IsInterleaved: false }
-        && phase.Ocf.Actions.Any(first => first.Action == "start" && first.Node != diff.Node
-            && phase.ConfigAfter[first.Resource]?.CloneOptions is not null
-            && first.Resource != diff.Resource && phase.ConfigAfter.IsOrderedAfter(diff.Resource, first.Resource));
+        && phase.Ocf.Actions.Any(providerCall =>
+            providerCall.Action == "start"
+            && providerCall.Node != diff.Node
+            && phase.ConfigAfter[providerCall.Resource]?.CloneOptions is not null
+            && providerCall.Resource != diff.Resource
+            && phase.ConfigAfter.IsOrderedAfter(diff.Resource, providerCall.Resource));
 
     /// <summary>Matches the <c>pre</c> notifications of a clone restart that neither stack then carries out.</summary>
     private static bool IsForAbandonedRestart(Difference diff, ComparedPhase phase) =>
@@ -233,45 +262,69 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// <summary>
     /// Matches stops on a node that both stacks fence. How far an isolated node gets depends on when it loses power.
     /// </summary>
-    private static bool StopsBeforeFencing(Difference diff, ComparedPhase phase) =>
-        diff.Kind is Actions or Notifications && phase.Pacemaker.HasFenced(diff.Node) && phase.Ocf.HasFenced(diff.Node)
-        && OnlyStopsOrDemotes(phase.Pacemaker, diff) && OnlyStopsOrDemotes(phase.Ocf, diff)
-        && !phase.Ocf.ActionsOf(diff.Resource, diff.Node).Any(call => call.ExitCode > 0);
+    private static bool StopsBeforeFencing(Difference diff, ComparedPhase phase)
+    {
+        if (diff.Kind is not (Actions or Notifications)) return false;
+        var isFencedByBoth = phase.Pacemaker.HasFenced(diff.Node) && phase.Ocf.HasFenced(diff.Node);
+        var areBothStopping = OnlyStopsOrDemotes(phase.Pacemaker, diff) && OnlyStopsOrDemotes(phase.Ocf, diff);
+        // A call that was killed has no exit code, and does not count as a failure.
+        var hasFailedOnOcf = phase.Ocf.ActionsOf(diff.Resource, diff.Node).Any(call => call.ExitCode > 0);
+        return isFencedByBoth && areBothStopping && !hasFailedOnOcf;
+    }
 
     /// <summary>Matches a resource whose user was on another node, and which only Ocf stops without quorum.</summary>
-    private static bool StopsWithoutQuorum(Difference diff, ComparedPhase phase) =>
-        diff.Kind is Placement or Actions && !phase.HasQuorum(diff.Node)
-        && phase.Ocf.ActionsOf(diff.Resource, diff.Node).Any() && OnlyStopsOrDemotes(phase.Ocf, diff)
-        && !phase.Pacemaker.ActionsOf(diff.Resource, diff.Node).Any()
-        && phase.ConfigAfter.Cluster.Properties.NoQuorumPolicy != Configuration.NoQuorumPolicy.Freeze
-        && phase.Ocf.PlacementBefore.Any(user => user.Node != diff.Node && user.Resource != diff.Resource
+    private static bool StopsWithoutQuorum(Difference diff, ComparedPhase phase)
+    {
+        if (diff.Kind is not (Placement or Actions) || phase.HasQuorum(diff.Node)) return false;
+        if (phase.ConfigAfter.Cluster.Properties.NoQuorumPolicy == Configuration.NoQuorumPolicy.Freeze) return false;
+        var isStoppedOnlyByOcf = phase.Ocf.ActionsOf(diff.Resource, diff.Node).Any()
+            && OnlyStopsOrDemotes(phase.Ocf, diff)
+            && !phase.Pacemaker.ActionsOf(diff.Resource, diff.Node).Any();
+        return isStoppedOnlyByOcf && phase.Ocf.PlacementBefore.Any(user =>
+            user.Node != diff.Node
+            && user.Resource != diff.Resource
             && phase.ConfigBefore.IsOrderedAfter(user.Resource, diff.Resource));
+    }
 
     /// <summary>
-    /// Matches a resource that Ocf left alone because it, or one that depends on it, has failed and cannot stop.
+    /// Matches a resource that Ocf left alone because it, or one of its users, is blocked: a stop has failed, or a call
+    /// has failed and the resource has <c>on-fail: block</c> for its monitor.
     /// </summary>
     private static bool IsHeldByBlockedUser(Difference diff, ComparedPhase phase) =>
-        diff.Kind is Placement or Actions or Monitors && !phase.Ocf.ActionsOf(diff.Resource, diff.Node).Any()
-        && phase.Ocf.PlacementAfter.Any(user => phase.ConfigAfter.IsOrderedAfter(user.Resource, diff.Resource)
-            && (diff.Kind == Monitors) == (user.Resource == diff.Resource)
-            && phase.Ocf.LastCallOf(user) is { ExitCode: not (0 or Resources.AgentVerdict.RunningPromoted) } last
-            && (last.Action == "stop" || phase.ConfigAfter[user.Resource]?.OnFail.Monitor == Resources.OnFail.Block));
+        diff.Kind is Placement or Actions or Monitors
+        && !phase.Ocf.ActionsOf(diff.Resource, diff.Node).Any()
+        && phase.Ocf.PlacementAfter.Any(user =>
+            phase.ConfigAfter.IsOrderedAfter(user.Resource, diff.Resource)
+            && CanFailureExplain(diff, failedResource: user.Resource)
+            && phase.Ocf.LastCallOf(user) is { ExitCode: not (0 or Resources.AgentVerdict.RunningPromoted) } failedCall
+            && (failedCall.Action == "stop"
+                || phase.ConfigAfter[user.Resource]?.OnFail.Monitor == Resources.OnFail.Block));
+
+    /// <summary>
+    /// Returns whether a failed resource that Ocf leaves alone can explain this kind of difference. It explains missing
+    /// monitors only of itself, and a different placement or different actions only of other resources.
+    /// </summary>
+    private static bool CanFailureExplain(Difference diff, string failedResource) =>
+        diff.Kind == Monitors ? failedResource == diff.Resource : failedResource != diff.Resource;
 
     /// <summary>
     /// Matches when Ocf has left an instance as it was after its monitor failed. Ocf then neither monitors the instance
     /// nor starts the resources that depend on it.
     /// </summary>
     private static bool IsBehindFailedProvider(Difference diff, ComparedPhase phase) =>
-        diff is { Kind: Placement or Actions or Monitors, Ocf: "" } && !phase.Ocf.HasActionsFor(diff.Resource)
-        && phase.Ocf.PlacementAfter.Any(provider => phase.ConfigAfter.IsOrderedAfter(diff.Resource, provider.Resource)
-            && (diff.Kind == Monitors) == (provider.Resource == diff.Resource)
+        diff is { Kind: Placement or Actions or Monitors, Ocf: "" }
+        && !phase.Ocf.HasActionsFor(diff.Resource)
+        && phase.Ocf.PlacementAfter.Any(provider =>
+            phase.ConfigAfter.IsOrderedAfter(diff.Resource, provider.Resource)
+            && CanFailureExplain(diff, failedResource: provider.Resource)
             && !phase.Pacemaker.HasActionsFor(provider.Resource)
             && phase.Ocf.LastCallOf(provider) is
                 { Action: "monitor", ExitCode: not (0 or Resources.AgentVerdict.RunningPromoted) });
 
     /// <summary>
-    /// Matches differences that come from a changed or deleted resource definition. An agent that is called without
-    /// parameters cannot name its resource, so the resource may be empty.
+    /// Matches differences that come from a changed or deleted resource definition. Ocf ends an instance with the
+    /// parameters with which it ran. Pacemaker uses the new parameters, or none if the resource was deleted. An agent
+    /// that is called without parameters cannot name its resource, so the difference's resource may be empty.
     /// </summary>
     private static bool HasPreviousDefinition(Difference diff, ComparedPhase phase)
     {
@@ -284,9 +337,12 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
         }
 
         // Pacemaker demotes with the new parameters, so the agent reports "not running" (exit code 7).
-        return diff.Kind == Actions
-            && diff.Pacemaker.Replace("demote(7)", "demote", StringComparison.Ordinal) == diff.Ocf
-            && phase.ConfigBefore[diff.Resource]?.Parameters.SequenceEqual(currentDefinition.Parameters) == false;
+        if (diff.Kind != Actions) return false;
+        var differsOnlyInDemoteResult =
+            diff.Pacemaker.Replace("demote(7)", "demote", StringComparison.Ordinal) == diff.Ocf;
+        return differsOnlyInDemoteResult
+            && phase.ConfigBefore[diff.Resource] is { } previousDefinition
+            && !previousDefinition.Parameters.SequenceEqual(currentDefinition.Parameters);
     }
 
     /// <summary>Matches when the stacks stop different instances after <c>clone-max</c> was lowered.</summary>
@@ -294,9 +350,12 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
         diff.Kind is Placement or Actions
         && phase.Pacemaker.CountActiveInstances(diff.Resource) == phase.Ocf.CountActiveInstances(diff.Resource)
         && phase.Ocf.Actions.All(call => call.Action == "stop")
-        && phase.Ocf.Actions.Any(call => phase.ConfigAfter.DependsOn(diff.Resource, call.Resource)
-            && phase.ConfigAfter[call.Resource]?.CloneOptions?.Max
-                < phase.ConfigBefore[call.Resource]?.CloneOptions?.Max);
+        && phase.Ocf.Actions.Any(call =>
+            phase.ConfigAfter.DependsOn(diff.Resource, call.Resource) && IsCloneMaxLowered(call.Resource, phase));
+
+    /// <summary>Whether the resource has a <c>clone-max</c> in both configurations, and the new one is lower.</summary>
+    private static bool IsCloneMaxLowered(string resource, ComparedPhase phase) =>
+        phase.ConfigAfter[resource]?.CloneOptions?.Max < phase.ConfigBefore[resource]?.CloneOptions?.Max;
 
     /// <summary>
     /// Returns whether the instance that missed a notification was not running at that time, because it underwent the
@@ -306,6 +365,9 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     {
         // Only one stack sent the notification, so the concatenation is its type: "pre" or "post".
         var type = diff.Pacemaker + diff.Ocf;
+        // "own" is the start or stop of the instance that missed the notification, and "peer" is the announced one. A
+        // "pre" is sent when the announced action begins, and a "post" when it ends. The cases say that at that time
+        // the instance had not finished its start, had not begun it, had finished its stop, or had begun it.
         return stack.CallsOf(diff.Resource, diff.Node, diff.Action).Any(own =>
             stack.CallsOf(diff.Resource, diff.Peer, diff.Action).Any(peer => (type, diff.Action) switch
             {
@@ -319,6 +381,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// <summary>Matches a group member that only Ocf stops, because a later member has failed on all nodes.</summary>
     private static bool IsWholeGroupStopped(Difference diff, ComparedPhase phase)
     {
+        // Either the resource ends up active only on Pacemaker, or Pacemaker adds a start to Ocf's actions.
         var runsOnlyOnPacemaker =
             diff is { Kind: Placement, Ocf: "" }
                 || (diff.Kind == Actions && diff.Pacemaker == $"{diff.Ocf} start".Trim());
@@ -337,10 +400,12 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
             && !phase.Ocf.HasActionsFor(diff.Resource)
             && phase.Pacemaker.CountActiveInstances(diff.Resource) == 1
             && phase.Ocf.CountActiveInstances(diff.Resource) == 1;
+        // At the start of the cluster, either stack may start a resource that then has to give way.
         var isUndoneFirstStart =
             isClusterStart && diff is { Kind: Actions, Pacemaker: "start stop" or "", Ocf: "start stop" or "" };
         if (!isChangedOnlyByPacemaker && !isUndoneFirstStart) return false;
 
+        // In both cases the resource must depend on a primary that Pacemaker started in this phase.
         return phase.Pacemaker.PlacementAfter.Any(primary =>
             primary.IsPromoted
             && phase.Pacemaker.CallsOf(primary.Resource, primary.Node, "start").Any()
@@ -351,19 +416,34 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// <summary>
     /// Matches when only Ocf promoted a replica on this node, before the instance that later took over had started.
     /// </summary>
-    private static bool IsForEarlyPromotion(Difference diff, ComparedPhase phase) =>
-        diff.Kind == Actions
-        && (diff.Ocf == $"{diff.Pacemaker} promote demote".Trim() || diff is { Pacemaker: "", Ocf: "start stop" })
-        && phase.Ocf.PlacementAfter
-            .Any(primary => primary.IsPromoted && phase.ConfigAfter.DependsOn(diff.Resource, primary.Resource)
-            && phase.ConfigAfter[primary.Resource]?.CloneOptions is { Notifies: false }
-            && !phase.Pacemaker.CallsOf(primary.Resource, diff.Node, "promote").Any()
-            && phase.Ocf.CallsOf(primary.Resource, diff.Node, "promote").Any()
-            && phase.Ocf.CallsOf(primary.Resource, primary.Node, "start").Any());
+    private static bool IsForEarlyPromotion(Difference diff, ComparedPhase phase)
+    {
+        if (diff.Kind != Actions) return false;
+        var isTemporaryPrimary = diff.Ocf == $"{diff.Pacemaker} promote demote".Trim();
+        var isTemporaryDependent = diff is { Pacemaker: "", Ocf: "start stop" };
+        if (!isTemporaryPrimary && !isTemporaryDependent) return false;
 
-    /// <summary>Returns whether both resources are clones, and the dependent one has <c>interleave</c> set.</summary>
-    private static bool AreInterleaved(string first, Difference then, ComparedPhase phase) =>
-        phase.ConfigBefore[first]?.CloneOptions is { } earlier
-            && phase.ConfigBefore[then.Resource]?.CloneOptions is { } later
-        && (Dependencies.IsStopOrDemote(then.Action) ? earlier : later).IsInterleaved;
+        return phase.Ocf.PlacementAfter.Any(finalPrimary =>
+            finalPrimary.IsPromoted
+            && phase.ConfigAfter.DependsOn(diff.Resource, finalPrimary.Resource)
+            && phase.ConfigAfter[finalPrimary.Resource]?.CloneOptions is { Notifies: false }
+            && IsPromotedHereOnlyByOcf(finalPrimary.Resource)
+            && phase.Ocf.CallsOf(finalPrimary.Resource, finalPrimary.Node, "start").Any());
+
+        bool IsPromotedHereOnlyByOcf(string clone) =>
+            !phase.Pacemaker.CallsOf(clone, diff.Node, "promote").Any()
+            && phase.Ocf.CallsOf(clone, diff.Node, "promote").Any();
+    }
+
+    /// <summary>
+    /// Returns whether both resources are clones, and the user among them has <c>interleave</c> set. The user acts first
+    /// in a stop or demotion, and second in a start or promotion.
+    /// </summary>
+    private static bool AreInterleaved(string first, Difference then, ComparedPhase phase)
+    {
+        if (phase.ConfigBefore[first]?.CloneOptions is not { } firstClone) return false;
+        if (phase.ConfigBefore[then.Resource]?.CloneOptions is not { } secondClone) return false;
+        var userClone = Dependencies.IsStopOrDemote(then.Action) ? firstClone : secondClone;
+        return userClone.IsInterleaved;
+    }
 }

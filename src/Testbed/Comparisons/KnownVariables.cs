@@ -39,7 +39,8 @@ internal static class KnownVariables
     ];
 
     /// <summary>
-    /// Matches the monitor of a primary. On Pacemaker it has a role, and its interval is one second longer.
+    /// Matches the monitor of a primary. On Pacemaker it has a role, and its interval is one second (1000 ms) longer.
+    /// <c>Calls</c> holds the two agent calls whose variable differs.
     /// </summary>
     private static bool IsPromotedMonitorVariable(Difference diff, ComparedPhase phase) =>
         diff is { Variable: "CRM_meta_interval" or "CRM_meta_role", Calls: var (pacemakerCall, ocfCall) }
@@ -68,8 +69,10 @@ internal static class KnownVariables
     };
 
     /// <summary>
-    /// Returns the reachable active and promoted instances, as an agent derives them from the notification lists: the
-    /// instances before the transition, updated by the transition's phases up to that of the call.
+    /// Returns the nodes with an active instance and the nodes with a promoted one, as an agent derives them from the
+    /// notification lists of a call. A transition is one batch of changes to a clone, in the order of
+    /// <see cref="TransitionPhases"/>. The lists "active" and "promoted" describe the state before it, and the list of
+    /// each action names the nodes on which that action runs. The result applies these up to the call's own action.
     /// </summary>
     private static (string Active, string Promoted) DeriveCloneState(RecordedCall call, ComparedPhase phase)
     {
@@ -90,7 +93,7 @@ internal static class KnownVariables
         string FormatNodes(IEnumerable<string> nodes) =>
             string.Join(' ', nodes.Where(IsRelevant).Order(StringComparer.Ordinal));
 
-        // Leaves out nodes in another partition, and other instances that start or stop in the same phase, because they
+        // Leaves out nodes in another partition, and other instances that run the same start or stop, because they
         // may do so before, with or after the instance of this call.
         bool IsRelevant(string node)
         {

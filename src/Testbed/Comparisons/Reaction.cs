@@ -4,8 +4,12 @@ using Ocf.Resources;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>The part of one stack's recording that lies between two points at which the cluster had settled.</summary>
+/// <summary>
+/// What one stack (Pacemaker or Ocf) did in one phase of a scenario: the part of its recording that lies between two
+/// points at which the cluster had settled. Times are in seconds. An instance is a resource on a particular node.
+/// </summary>
 /// <param name="from">The settled point at which this part begins; null for the start of the cluster.</param>
+/// <param name="to">The settled point at which this part ends.</param>
 internal sealed class Reaction(Recording recording, RecordedRest? from, RecordedRest to)
 {
     /// <summary>The active instances at the start of this part.</summary>
@@ -14,6 +18,7 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     /// <summary>The active instances at the end of this part.</summary>
     public IReadOnlyList<RecordedInstance> PlacementAfter => to.Placement;
 
+    /// <summary>The views at the end of this part.</summary>
     public IReadOnlyList<RecordedView> Views => to.Views;
 
     public IReadOnlyList<RecordedCall> Calls => field ??= [.. recording.Calls.Where(call => IsInPhase(call.Begin))];
@@ -22,8 +27,10 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public IReadOnlyList<RecordedCall> Actions =>
         field ??= [.. Calls.Where(call => call.Action is not ("monitor" or "probe" or "notify"))];
 
+    /// <summary>The fencings in this part. The <c>Subject</c> of each is the fenced node.</summary>
     public IEnumerable<RecordedEvent> Fencings => recording.Fencings.Where(each => IsInPhase(each.At));
 
+    /// <summary>The texts of the commands that the stack refused.</summary>
     public IEnumerable<string> Refusals =>
         recording.Refusals.Where(each => IsInPhase(each.At)).Select(each => each.Subject);
 
@@ -59,12 +66,13 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
     public bool HasFailed(string resource, string node) =>
         Calls.Any(call => IsFailure(call, resource, node)) || MonitorFoundUnexpectedRole(resource, node);
 
-    /// <summary>Returns whether a call for the instance failed before this part of the recording.</summary>
+    /// <summary>Returns whether a call for the instance failed before this part. False for the first part.</summary>
     public bool HasFailedBefore(string resource, string node) =>
         recording.Calls.Any(call => call.Begin < from?.At && IsFailure(call, resource, node));
 
     /// <summary>Returns the seconds from the last agent call for an instance to the end of the phase.</summary>
     public double GetSecondsSinceLastCall(RecordedInstance instance) =>
+        // The later of the two times is used because a call that never ended has no end time.
         to.At - (LastCallOf(instance) is { } call ? Math.Max(call.Begin, call.End) : 0);
 
     /// <summary>Returns the last agent call for an instance, which may be from an earlier phase.</summary>
@@ -73,14 +81,14 @@ internal sealed class Reaction(Recording recording, RecordedRest? from, Recorded
 
     /// <summary>
     /// Returns whether a monitor that ended before the instance's first action reported a state that differs from the
-    /// placement in <see cref="PlacementBefore"/>.
+    /// placement in <see cref="PlacementBefore"/>. False if the instance had no action in this part.
     /// </summary>
     private bool MonitorFoundUnexpectedRole(string resource, string node)
     {
-        var firstActionBegin = ActionsOf(resource, node).FirstOrDefault()?.Begin;
-        return CallsOf(resource, node, "monitor").Any(call => call.End <= firstActionBegin
-            && !PlacementBefore.Contains(
-                new(resource, node, IsPromoted: call.ExitCode == AgentVerdict.RunningPromoted)));
+        if (ActionsOf(resource, node).FirstOrDefault() is not { } firstAction) return false;
+        var earlierMonitors = CallsOf(resource, node, "monitor").Where(call => call.End <= firstAction.Begin);
+        return earlierMonitors.Any(call =>
+            !PlacementBefore.Contains(new(resource, node, IsPromoted: call.ExitCode == AgentVerdict.RunningPromoted)));
     }
 
     private static bool IsFailure(RecordedCall call, string resource, string node) =>

@@ -6,6 +6,11 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// Prints the result of a search: what it covered, the failures it found, and the command that reproduces each one.
 /// </summary>
+/// <remarks>
+/// A <see cref="Tally"/> sums up the runs of one scenario. A limit is a bound on a measured value, such as downtime. A
+/// remark names evidence that the runs lack, and fails the search only with <c>--strict</c>. A claim of the kind
+/// "sometimes" must be seen in at least one run.
+/// </remarks>
 internal static class CampaignText
 {
     public static void Write(CampaignReport report, Terminal terminal)
@@ -34,17 +39,21 @@ internal static class CampaignText
             + $"{HumanFormat.Number(tally.Held)} " +
             $"held, {HumanFormat.Number(tally.Failed)} failed, {HumanFormat.Number(tally.Undecided)} undecided" +
             (tally.Bugs > 0 ? $", {HumanFormat.Count(tally.Bugs, "bug")} of Ocf itself" : ""));
+        // Only a depth-first search assumes that some orders are equal, and only such a search has a coverage.
         if (SearchOptions.Parse(report.Search).AssumedEqual is { } assumedEqual)
             WriteCoverage(tally, assumedEqual, writer);
-        if (tally.Excused is { Excused: > 0, Line: { } share }) writer.WriteLine($"  {share}");
+        // Print the share of runs in which an exemption applied, if there are any.
+        if (tally.Excused is { Excused: > 0, Line: { } exemptionLine }) writer.WriteLine($"  {exemptionLine}");
         var runsPerMinute = wallTime > TimeSpan.Zero ? (long)(tally.Runs / wallTime.TotalMinutes) : 0;
         writer.WriteLine(
             $"  virtual {HumanFormat.Duration(tally.VirtualTime)} in wall {HumanFormat.Duration(wallTime)} " +
             $"({HumanFormat.Number(runsPerMinute)} runs a minute), {HumanFormat.Count(tally.Events, "event")}");
         writer.WriteLine($"  trace hash {SimulatedRun.FormatHash(tally.Hash)}");
         var claimsByNotExercised = tally.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
-        foreach (var claim in claimsByNotExercised[false]) Write(claim, terminal);
-        JudgementText.WriteNotExercised(claimsByNotExercised[true].Select(claim => claim.Id), writer);
+        var exercisedClaims = claimsByNotExercised[false];
+        var unexercisedClaims = claimsByNotExercised[true];
+        foreach (var claim in exercisedClaims) Write(claim, terminal);
+        JudgementText.WriteNotExercised(unexercisedClaims.Select(claim => claim.Id), writer);
         foreach (var (limit, reproduceCommand) in tally.Limits) Write(limit, reproduceCommand, terminal);
         JudgementText.WriteRemarks(tally.ReportedRemarks, report.IsFailedByRemarks(tally), terminal);
         foreach (var line in tally.Groups.Lines()) writer.WriteLine($"  {line}");
@@ -81,6 +90,7 @@ internal static class CampaignText
             ? "never measured"
             : $"of {HumanFormat.Count(limit.Count, "value")} {HumanFormat.Number(limit.Below)} below, "
                 + $"{HumanFormat.Number(limit.Above)} above";
+        // An outage that had not ended when its run did is recorded with this special duration.
         if (limit.Worst == OpenOutage.Duration) summary += $"; the worst is {OpenOutage.Description}";
         terminal.Output.WriteLine($"  {mark}  {"limit",-10}  {limit.Metric,-20}  {limit.Bound.Text}: {summary}");
         if (limit.IsBroken)

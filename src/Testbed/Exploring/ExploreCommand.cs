@@ -15,6 +15,7 @@ internal static class ExploreCommand
 
     private const int MaxSeeds = 1_000_000_000;
 
+    /// <summary>Creates the command with its options and its action.</summary>
     public static Command Create(Terminal terminal)
     {
         var files = ScenarioFiles.CreateArgument("FILE|DIR", "Scenario files, or folders of them");
@@ -41,6 +42,7 @@ internal static class ExploreCommand
         command.SetAction((parsed, stop) =>
         {
             var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);
+            // Without --results the folder is null, and no files are written.
             var folder = parsed.GetValue(results);
             var campaign = new Campaign(
                 readSearchOptions(parsed).WithRunLimit(parsed.GetValue(runs)), parsed.GetValue(shard) ?? Shard.Whole,
@@ -78,6 +80,7 @@ internal static class ExploreCommand
         var clock = Stopwatch.StartNew();
         var tallies = new List<Tally>();
         var timePerScenario = totalTime / scenarios.Count;
+        // Progress is measured in time if there is a time limit, and otherwise in seeds.
         var totalProgress = totalTime is { } limit
             ? (long)(limit.TotalMinutes * Campaign.ProgressUnitsPerMinute)
             : campaign.Shard.CountSeeds(seeds.Count) * scenarios.Count;
@@ -87,6 +90,7 @@ internal static class ExploreCommand
                 tallies.Add(campaign.Run(scenario, seeds.All(), timePerScenario, progress, stop));
         }
 
+        // A time-limited search has no last seed.
         var seedsText = totalTime is null ? seeds.ToString() : "1..";
         return new CampaignReport(seedsText, campaign.Shard, campaign.Search.ToString(), clock.Elapsed, tallies);
     }

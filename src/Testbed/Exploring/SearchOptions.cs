@@ -6,7 +6,11 @@ using Ocf.Sim.Coyote;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>The search strategy and its parameters, as given on the command line.</summary>
+/// <summary>
+/// The search strategy of <c>ocf sim explore</c> and its parameters, as given on the command line. A search varies the
+/// order in which nodes receive their inputs. There are two depth-first searches: the strategy <c>dfs</c>, and the
+/// strategy <c>coyote</c> with its scheduler <c>dfs</c>.
+/// </summary>
 /// <param name="Strategy">
 /// <c>random</c>, <c>pct</c> (probabilistic concurrency testing, which gives links random priorities), <c>dfs</c>
 /// (depth-first search), or <c>coyote</c> (Microsoft Coyote makes the choices).
@@ -61,10 +65,16 @@ internal sealed record SearchOptions(
         _ => null,
     };
 
+    /// <summary>Whether Coyote's scheduler is depth-first. False for the strategy <c>dfs</c>.</summary>
     private bool IsExhaustive => Scheduler == CoyoteScheduler.DepthFirst;
 
+    /// <summary>Whether Coyote makes a fixed number of runs for each seed, rather than trying every order.</summary>
+    private bool IsCoyoteSampling => Strategy == Coyote && !IsExhaustive;
+
+    /// <summary>The maximum number of runs that Coyote makes for one seed.</summary>
     private int RunsPerSeed => Iterations ?? (IsExhaustive ? Orders : DefaultIterations);
 
+    /// <summary>The arguments for the stretch of virtual time in which a depth-first search tries orders.</summary>
     private string WindowArguments =>
         (From is { } from ? $"--from {TimeText.Write(from)} " : "") + $"--span {TimeText.Write(Span)}";
 
@@ -96,15 +106,17 @@ internal sealed record SearchOptions(
     };
 
     /// <summary>
-    /// Returns these options with Coyote's runs per seed capped at the total number of runs requested.
+    /// Returns these options with Coyote's runs per seed capped at the total number of runs requested. Null means that
+    /// no number was requested, and changes nothing.
     /// </summary>
     public SearchOptions WithRunLimit(int? runs) =>
-        Strategy == Coyote && !IsExhaustive && runs < RunsPerSeed ? this with { Iterations = runs } : this;
+        IsCoyoteSampling && runs < RunsPerSeed ? this with { Iterations = runs } : this;
 
     /// <summary>
-    /// Returns the number of seeds needed for a number of runs. A depth-first search counts one run per seed.
+    /// Returns the number of seeds needed for a number of runs. A sampling Coyote makes several runs for each seed, so
+    /// the runs are divided by that number and rounded up. Every other search counts one run per seed.
     /// </summary>
-    public int CountSeedsFor(int runs) => Strategy == Coyote && !IsExhaustive ? (runs - 1) / RunsPerSeed + 1 : runs;
+    public int CountSeedsFor(int runs) => IsCoyoteSampling ? (runs - 1) / RunsPerSeed + 1 : runs;
 
     /// <summary>Returns the command line that makes the runs of one seed again.</summary>
     public string GetReproduceCommand(string file, ulong seed) => IsRandom
@@ -124,6 +136,7 @@ internal sealed record SearchOptions(
             Scheduler = Scheduler,
             Iterations = RunsPerSeed,
             Depth = Depth,
+            // Only the depth-first scheduler is confined to a stretch of time.
             From = IsExhaustive ? From ?? TimeSpan.Zero : TimeSpan.Zero,
             Span = IsExhaustive ? Span : null,
             BeginsAtFirstFault = IsExhaustive && From is null,
@@ -181,7 +194,8 @@ internal sealed record SearchOptions(
         {
             Option[] coyoteOptions = [scheduler, iterations];
             var specified = Array.Find(coyoteOptions, each => result.GetResult(each) is { Implicit: false });
-            if (specified is not null && result.GetResult(strategy)?.Tokens is not [{ Value: Coyote }])
+            var isCoyoteChosen = result.GetResult(strategy)?.Tokens is [{ Value: Coyote }];
+            if (specified is not null && !isCoyoteChosen)
                 result.AddError($"{specified.Name} needs --strategy coyote");
         });
         return parsed => new SearchOptions(

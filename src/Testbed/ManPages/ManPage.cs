@@ -6,6 +6,11 @@ using Ocf.Cli;
 namespace Ocf.TestbedCli;
 
 /// <summary>Generates a manual page in man(7) format from the same command declarations as the built-in help.</summary>
+/// <remarks>
+/// The roff markup in this class: <c>.TH</c> is the title line, <c>.SH</c> a section, <c>.SS</c> a subsection,
+/// <c>.PP</c> a paragraph, <c>.TP</c> an item with a term, and <c>.br</c> a line break. <c>\fB</c> begins bold text,
+/// and <c>\fR</c> ends it.
+/// </remarks>
 internal sealed class ManPage
 {
     private static readonly (int Code, string Meaning)[] ExitCodes =
@@ -104,6 +109,7 @@ internal sealed class ManPage
 
     private void AppendSynopsis(string path, Command command)
     {
+        // A command without an action only groups its subcommands, and cannot be run by itself.
         if (command.Action is not null)
         {
             var required = ExcludeHidden(command.Options).Where(option => option.Required)

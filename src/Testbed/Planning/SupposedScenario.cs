@@ -9,6 +9,14 @@ namespace Ocf.TestbedCli;
 /// Builds the scenario of <c>ocf simulate --over-time</c>. It first brings a simulated cluster into the state in which
 /// the given cluster would settle, and then injects the hypothetical events.
 /// </summary>
+/// <remarks>
+/// The scenario is written as YAML text, and then parsed. Its timeline: attributes and tickets at 10 s, standby and
+/// maintenance at 20 s, absent nodes go down at 30 s, services move to their planned nodes at 40 s, and the events
+/// occur at <see cref="EventsAt"/>. A restart with <c>down-for: 1d</c> keeps a node down for the rest of the run.
+/// </remarks>
+/// <param name="supposed">The cluster as an Ocf configuration, with a map from the input's names to its own.</param>
+/// <param name="input">The cluster and its state, in the scheduler's form.</param>
+/// <param name="events">The hypothetical events from the command line.</param>
 internal sealed class SupposedScenario(HypotheticalCluster supposed, SchedulerInput input, InjectedEvents events)
 {
     /// <summary>When the hypothetical events occur. It is late enough for agents that take minutes to start.</summary>
@@ -20,7 +28,9 @@ internal sealed class SupposedScenario(HypotheticalCluster supposed, SchedulerIn
 
     public Scenario Build()
     {
-        if (events.HasQuorum is not null || events.StandbyTickets.Count + events.ActivatedTickets.Count > 0)
+        var changesTicketStandby = events.StandbyTickets.Count + events.ActivatedTickets.Count > 0;
+        var overridesQuorum = events.HasQuorum is not null;
+        if (overridesQuorum || changesTicketStandby)
             throw new CommandFailure(
                 ExitCode.Usage, "--over-time cannot suppose a quorum, or a ticket in standby; leave that option out");
         var models = new RehearsalModels(
@@ -88,14 +98,15 @@ internal sealed class SupposedScenario(HypotheticalCluster supposed, SchedulerIn
 
     /// <summary>
     /// Returns the steps that put each service on its planned node. A temporary move suffices, because at equal scores
-    /// a service stays where it is.
+    /// a service stays where it is. Of a clone, only the promoted instance is moved.
     /// </summary>
     private IEnumerable<string> PlacementSteps() =>
         from placed in Scheduler.Plan(input).Resources
         where placed.Nodes.Count == 1 && (placed.CloneId is null || placed.Role == Role.Promoted)
-        let service = supposed.Cluster.FindGroupWith(supposed.Names.GetValueOrDefault(placed.Definition, ""))
-        where service >= 0 && supposed.Names.ContainsKey(placed.Nodes[0])
-        group placed.Nodes[0] by supposed.Cluster.Groups[service].Id into nodes
+        // Skip a resource or a node that the simulated cluster lacks. The group index is -1 for such a resource.
+        let groupIndex = supposed.Cluster.FindGroupWith(supposed.Names.GetValueOrDefault(placed.Definition, ""))
+        where groupIndex >= 0 && supposed.Names.ContainsKey(placed.Nodes[0])
+        group placed.Nodes[0] by supposed.Cluster.Groups[groupIndex].Id into nodes
         select $"at: 40s, for: 5m, move: {{resource: {nodes.Key}, to: {TranslateName(nodes.First())}}}";
 
     /// <summary>Returns the steps that inject the hypothetical events, and the step that ends the run.</summary>
@@ -104,15 +115,16 @@ internal sealed class SupposedScenario(HypotheticalCluster supposed, SchedulerIn
         foreach (var node in events.FailedNodes) yield return $"at: {EventTimeText}, power-off: {TranslateName(node)}";
         foreach (var node in events.LeavingNodes)
             yield return $"at: {EventTimeText}, restart: {{node: {TranslateName(node)}, down-for: 1d}}";
-        foreach (var node in events.JoiningNodes
-            .Where(up => !input.Status.Any(status => status.Name == up && status.InCluster == true)))
+        foreach (var node in events.JoiningNodes.Where(name => !IsInCluster(name)))
             yield return $"at: {EventTimeText}, restart: {TranslateName(node)}";
         foreach (var ticket in events.GrantedTickets)
             yield return $"at: {EventTimeText}, grant: {{ticket: {ticket}, node: all}}";
         foreach (var result in events.OperationResults.Where(each => each.ExitCode != 0))
         {
             var group = supposed.Cluster.Groups[supposed.Cluster.FindGroupWith(TranslateName(result.Resource))];
+            // In a clone, the fault is injected into the last member of the cloned group.
             var resourceId = group.CloneOptions is null ? TranslateName(result.Resource) : group.Members[^1].Id;
+            // This text leaves the brace of fail-resource open. Each step below adds its own fields and closes it.
             var fault = $"at: {EventTimeText}, fail-resource: {{id: {resourceId}, node: {TranslateName(result.Node)}";
             // Kill the resource, so that its recovery calls the action that is set to fail.
             if (result.Task != "monitor") yield return $"{fault}, action: {result.Task}, count: 1}}";
@@ -121,4 +133,7 @@ internal sealed class SupposedScenario(HypotheticalCluster supposed, SchedulerIn
 
         yield return $"at: {TimeText.Write(End)}, stop: {{}}";
     }
+
+    private bool IsInCluster(string nodeName) =>
+        input.Status.Any(status => status.Name == nodeName && status.InCluster == true);
 }

@@ -5,7 +5,8 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// The advice for one row of a rehearsal: a configuration change, and the row's result before and after it.
 /// </summary>
-/// <param name="Change">Null if no tried change helps.</param>
+/// <param name="After">The row's result with the change; null if there is no change, or it was not rehearsed.</param>
+/// <param name="Change">The change as a sentence; null if no tried change helps.</param>
 /// <param name="Rejected">The changes that were tried and did not help.</param>
 internal sealed record Advice(RehearsalRow Before, RehearsalRow? After, string? Change, IReadOnlyList<string> Rejected)
 {
@@ -34,6 +35,12 @@ internal sealed record Advice(RehearsalRow Before, RehearsalRow? After, string? 
 /// Finds configuration changes that improve the bad rows of a rehearsal. It applies each candidate remedy, rehearses
 /// the fault again, and advises the remedy if the result improves and no other fault gets worse.
 /// </summary>
+/// <remarks>
+/// A row is the result of one fault for one service, over several seeds. Its <c>WorstOutage</c> is its worst run, or
+/// null if the service never ran. That outage's <c>Broken</c> is the safety invariant that the service violated, or
+/// null if it violated none. A row "recovers safely" if the service always came back and violated no invariant. A
+/// remedy consists of fixes, each of which is one change of the configuration.
+/// </remarks>
 /// <param name="origin">The Pacemaker cluster that was imported; null if the input is a <c>cluster.yaml</c>.</param>
 internal sealed class Adviser(
     RehearsedCluster cluster, IReadOnlyList<RehearsalRow> rows, RehearsalRunner runner, PacemakerOrigin? origin)
@@ -48,6 +55,7 @@ internal sealed class Adviser(
 
     // These caches are keyed by Remedy.Key.
     private readonly Dictionary<string, IReadOnlyList<string>> _commands = [];
+    // The value is null if Ocf refuses the changed configuration.
     private readonly Dictionary<string, RehearsedCluster?> _changedClusters = [];
     private readonly Dictionary<string, bool> _isHarmless = [];
 
@@ -60,7 +68,7 @@ internal sealed class Adviser(
         List<Advice> advice = [.. AdviseOnIdleServices([.. rows.Where(row => row.WorstOutage is null)])];
         var problems = rows
             .Where(row => row.WorstOutage is not null && (row.HasFailed || row.WorstDowntime > MinDowntimeGain))
-            .GroupBy(row => (row.Fault.Name, row.WorstOutage?.Cause, row.WorstOutage?.Broken is null));
+            .GroupBy(row => (row.Fault.Name, row.WorstOutage?.Cause, ViolatesInvariant(row)));
         advice.AddRange(problems.SelectMany(relatedRows => Advise([.. relatedRows])));
         return advice;
     }
@@ -77,7 +85,8 @@ internal sealed class Adviser(
             var swarm = new RehearsalSwarm(changed, runner.Seeds, cluster.SettleTime);
             var seeds = runner.Seeds.All().Union(failure.Seeds).ToList();
             runner.Run(swarm, seeds, seeds.Count, $"trying: {remedy.Text}");
-            if (swarm.Failures.TrueForAll(each => each.Name != failure.Name) && IsHarmless(remedy, changed))
+            var isFailureGone = swarm.Failures.TrueForAll(each => each.Name != failure.Name);
+            if (isFailureGone && IsHarmless(remedy, changed))
                 return failure with
                 {
                     Remedy =
@@ -97,16 +106,23 @@ internal sealed class Adviser(
         };
     }
 
+    private static bool ViolatesInvariant(RehearsalRow row) => row.WorstOutage?.Broken is not null;
+
     /// <summary>Advises on services that never ran. A remedy helps if it makes the service run.</summary>
     private IEnumerable<Advice> AdviseOnIdleServices(List<RehearsalRow> idle)
     {
         List<Remedy> remedies = idle.Count == 0 ? [] : [.. _remedies.For(idle)];
-        return from row in idle
-               let helpful =
-                   remedies.Find(each => Apply(each)?.RunningServices.Any(item => item.Id == row.Service.Id) == true)
-               select CreateAdvice(
-                   row, after: null, helpful, remedies.TakeWhile(each => each != helpful).Select(item => item.Text));
+        return idle.Select(row =>
+        {
+            var helpful = remedies.Find(remedy => MakesServiceRun(remedy, row));
+            // The remedies before the helpful one were tried in vain. If none helps, that is all of them.
+            var rejected = remedies.TakeWhile(remedy => remedy != helpful).Select(remedy => remedy.Text);
+            return CreateAdvice(row, after: null, helpful, rejected);
+        });
     }
+
+    private bool MakesServiceRun(Remedy remedy, RehearsalRow row) =>
+        Apply(remedy) is { } changed && changed.RunningServices.Any(service => service.Id == row.Service.Id);
 
     /// <summary>
     /// Builds the advice for a row. A problem that only Ocf has gets no commands for the Pacemaker cluster.
@@ -135,14 +151,17 @@ internal sealed class Adviser(
     private IEnumerable<Advice> Advise(List<RehearsalRow> unresolved)
     {
         var rejected = new List<string>();
-        // Try changes that are already advised first, because they cost the administrator nothing more.
-        foreach (var remedy in _remedies.For(unresolved).OrderBy(each => !_isHarmless.GetValueOrDefault(each.Key))
-            .ToList())
+        // First try the remedies that proved harmless for an earlier fault. They are probably advised already, and then
+        // cost the administrator nothing more.
+        var candidates =
+            _remedies.For(unresolved).OrderByDescending(each => _isHarmless.GetValueOrDefault(each.Key)).ToList();
+        foreach (var remedy in candidates)
         {
             if (unresolved.Count == 0 || Apply(remedy) is not { } changed) continue;
             // Try the worst seed alone first, because a trial with all seeds is expensive.
             var worstSeed = unresolved.Select(row => row.WorstOutage).MaxBy(each => each?.Severity)?.Seed ?? 1;
             var helps = FindImprovedRows(unresolved, changed, SingleSeed(worstSeed), phase: "").Count > 0;
+            // Only a remedy that helps is checked against the other faults, and only a harmless one gets all seeds.
             var isHarmful = helps && !IsHarmless(remedy, changed);
             List<(RehearsalRow Before, RehearsalRow After)> improved = [];
             if (helps && !isHarmful)
@@ -196,21 +215,26 @@ internal sealed class Adviser(
     /// </summary>
     private IEnumerable<Advice> AdviseForSafety(List<RehearsalRow> unresolved)
     {
-        var violatesInvariant = unresolved is [{ WorstOutage.Broken: not null }, ..];
-        if (!violatesInvariant) yield break;
+        // Advise() groups the rows by whether they violate an invariant, so the first row speaks for all.
+        if (unresolved.Count == 0 || !ViolatesInvariant(unresolved[0])) yield break;
         foreach (var remedy in _remedies.For(unresolved).ToList())
         {
             if (unresolved.Count == 0 || Apply(remedy) is not { } changed || !IsHarmless(remedy, changed)) continue;
             foreach (var (before, after) in RunTrial(unresolved, changed, runner.Seeds, $"trying: {remedy.Text}"))
             {
-                if (after.WorstOutage is not { Broken: null }) continue;
-                var wasOpen = unresolved.Remove(before);
-                if (wasOpen) yield return CreateAdvice(before, after, remedy, rejected: []);
+                var runsSafely = after.WorstOutage is { Broken: null };
+                if (!runsSafely) continue;
+                var wasUnresolved = unresolved.Remove(before);
+                if (wasUnresolved) yield return CreateAdvice(before, after, remedy, rejected: []);
             }
         }
     }
 
-    /// <summary>Runs a trial, and returns the rows that became good, or whose downtime shrank enough.</summary>
+    /// <summary>
+    /// Runs a trial, and returns the rows that now recover safely and are better than before. A row that recovered
+    /// safely before is better if its downtime shrank by <see cref="MinDowntimeGain"/> and by a third, or no longer
+    /// exceeds the user's limit.
+    /// </summary>
     private List<(RehearsalRow Before, RehearsalRow After)> FindImprovedRows(
         List<RehearsalRow> unresolved, RehearsedCluster changed, SeedSet seeds, string phase) =>
     [
@@ -238,12 +262,12 @@ internal sealed class Adviser(
     /// </summary>
     private bool IsHarmless(Remedy remedy, RehearsedCluster changed)
     {
-        // Without fencing, a cluster recovers from everything, but only by luck, so those results need not be
-        // preserved.
+        // A remedy that turns fencing on or off is not checked. Without fencing, a cluster recovers from everything,
+        // but only by luck, so those results need not be preserved.
         if (changed.Original.Properties.FencingEnabled != cluster.Original.Properties.FencingEnabled) return true;
         if (_isHarmless.TryGetValue(remedy.Key, out var cached)) return cached;
-        var good = rows.Where(row => row.RecoversSafely).Select(row => row.Name).ToHashSet();
-        var safe = rows.Where(row => row.WorstOutage?.Broken is null).Select(row => row.Name).ToHashSet();
+        var recoveringRowNames = rows.Where(row => row.RecoversSafely).Select(row => row.Name).ToHashSet();
+        var safeRowNames = rows.Where(row => !ViolatesInvariant(row)).Select(row => row.Name).ToHashSet();
         var isHarmless = changed.RunningServices.Count >= cluster.RunningServices.Count && SurvivesOtherFaults();
         _isHarmless[remedy.Key] = isHarmless;
         return isHarmless;
@@ -256,12 +280,11 @@ internal sealed class Adviser(
             return !results.Any(HasRegressed);
         }
 
-        // A row has regressed if it now violates an invariant and was safe, or else if it is now bad and was good.
+        // A row has regressed if it now violates an invariant and did not before, or if it no longer recovers.
         bool HasRegressed(RehearsalRow row)
         {
             if (row.RecoversSafely) return false;
-            var isUnsafe = row.WorstOutage?.Broken is not null;
-            return isUnsafe ? safe.Contains(row.Name) : good.Contains(row.Name);
+            return ViolatesInvariant(row) ? safeRowNames.Contains(row.Name) : recoveringRowNames.Contains(row.Name);
         }
     }
 
@@ -270,7 +293,8 @@ internal sealed class Adviser(
     {
         if (_changedClusters.TryGetValue(remedy.Key, out var cached)) return cached;
         var changed = cluster.TryApply(remedy);
-        // A trial repeats the same fault, even if the remedy gives its victim a monitor.
+        // The victim is the member of a service that the rehearsal kills: the one whose death takes longest to notice.
+        // A remedy that adds a monitor would change that choice, so keep the victim, and thus repeat the same fault.
         foreach (var (before, after) in cluster.Services.Zip(changed?.Services ?? []))
             after.VictimIndex = before.VictimIndex;
         _changedClusters[remedy.Key] = changed;

@@ -7,6 +7,7 @@ namespace Ocf.TestbedCli;
 
 /// <summary>Lists, as sentences for the report, the assumptions behind the rehearsal results of one cluster.</summary>
 /// <param name="configuration">The configuration as the administrator wrote it.</param>
+/// <param name="cluster">The cluster as it is rehearsed.</param>
 internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedCluster cluster)
 {
     public IReadOnlyList<string> ListAll() =>
@@ -28,9 +29,15 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
         if (JoinServiceIds(each => each.NeedsPrimary && !HasModelOfData(each.Members.First())) is [_, ..] primaries)
             yield return $"{primaries}: up while an instance is promoted. Every replica is in sync and may take over, "
                 + "and a former primary returns without an operator. The real agent may refuse both.";
-        foreach (var each in configuration.Colocations.Where(each => each.Score is > 0 and < Score.Infinity))
-            if (each.PrimaryRole == Resources.Scheduling.Role.Promoted && !IsAddress(each.Dependent))
+        foreach (var each in configuration.Colocations)
+        {
+            // A finite score is only a preference, so the dependent also runs where there is no primary.
+            var prefersPrimary = each.Score is > 0 and < Score.Infinity
+                && each.PrimaryRole == Resources.Scheduling.Role.Promoted;
+            if (prefersPrimary && !IsAddress(each.Dependent))
                 yield return $"{each.Dependent}: up even while {each.Primary} has no primary. Clients need both.";
+        }
+
         if (JoinServiceIds(each => each.UsesDlm) is [_, ..] locking)
             yield return $"{locking}: blocked on all nodes from the loss of one until its fencing is confirmed, "
                 + "and without quorum, as the kernel's DLM is. The replay of a journal comes on top. "
@@ -41,9 +48,11 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
             configuration.Groups.Where(each => !each.IsLookedAfter || configuration.Properties.MaintenanceMode);
         if (Rehearsal.FormatList(unmanaged.Select(ClientService.GetServiceId)) is [_, ..] ids)
             yield return $"{ids}: rehearsed as managed. While unmanaged or in maintenance, nothing is recovered.";
-        var stopped =
-            configuration.Groups.Select(ClientService.GetServiceId).Except(cluster.Services.Select(each => each.Id));
-        if (Rehearsal.FormatList(stopped) is [_, ..] disabled) yield return $"{disabled}: disabled, and not rehearsed.";
+        var rehearsedIds = cluster.Services.Select(each => each.Id);
+        var disabledIds = configuration.Groups.Select(ClientService.GetServiceId).Except(rehearsedIds);
+        if (Rehearsal.FormatList(disabledIds) is [_, ..] disabled)
+            yield return $"{disabled}: disabled, and not rehearsed.";
+        // StartedMembers counts the members of a group that come before its first disabled one.
         foreach (var group in configuration.Groups.Where(each => each is { Started: true, StartedMembers: > 0 }))
             if (group.Members.Skip(group.StartedMembers).Select(each => each.Id).ToList() is [var first, ..] idle)
                 yield return $"{Rehearsal.FormatList(idle)}: never started, because {first} is disabled. "
@@ -56,6 +65,7 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
 
     private IEnumerable<string> ListAttributeAssumptions()
     {
+        // The node attributes that location rules read, and the resources whose agents set them.
         var rules = new RuleAttributes(cluster.Original);
         foreach (var resource in configuration.Resources)
         foreach (var each in rules.SetBy(resource))
@@ -63,6 +73,7 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
                 + (each.Promoted is null ? "" : $", and to {each.Promoted} where it is promoted")
                 + (each.Unreachable is null ? "." : $", and to {each.Unreachable} on a node without its route.");
         foreach (var clone in configuration.Resources.Where(each => each.IsPromotable))
+            // A rule makes these resources prefer the node of the clone's primary, but does not ban other nodes.
             if (Rehearsal.FormatList(rules.AttractedTo(clone)) is [_, ..] attracted)
                 yield return $"{attracted}: up even while {clone.Id} has no primary. Clients need both.";
         foreach (var (name, value) in cluster.AssumedAttributes)
@@ -119,11 +130,14 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
                 + "even where one survives here.";
     }
 
-    /// <summary>Returns whether the nodes of a pair can power each other off, and neither has a head start.</summary>
+    /// <summary>
+    /// Returns whether the nodes of a pair can power each other off, and neither has a head start. After a split both
+    /// nodes try to fence each other. A head start is a delay that holds one of them back, so that the other wins.
+    /// </summary>
     private bool HasFenceRaceWithoutDelay()
     {
         var headStart = configuration.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(cluster.Cluster);
-        return headStart == default
+        return headStart == TimeSpan.Zero
             && configuration.Fencing.Any(CutsPower)
             && configuration.Fencing.All(each => each.LongestDelay + each.AgentDelay == TimeSpan.Zero);
     }
@@ -132,6 +146,7 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
     private bool IsSlowerThanDelays(FencingDevice device)
     {
         if (!CutsPower(device)) return false;
+        // The power-off time includes the agent's own delay, which counts as part of the head start instead.
         var switchingTime = cluster.PowerOffTime(device) - device.AgentDelay;
         var headStart = configuration.Properties.PriorityFencingDelay
             + PairHeadStart.GetDefault(cluster.Cluster)

@@ -6,7 +6,9 @@ using static Ocf.Pacemaker.ClusterFiles;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>A finding of <c>ocf doctor</c> in the files of a rehearsal.</summary>
+/// <summary>
+/// A finding of <c>ocf doctor</c> in the Pacemaker files that a rehearsal was given, with the commands that fix it.
+/// </summary>
 /// <param name="Whose">
 /// Whether the finding affects Pacemaker, Ocf or both; null if the input is a <c>cluster.yaml</c>.
 /// </param>
@@ -14,8 +16,9 @@ namespace Ocf.TestbedCli;
 internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadOnlyList<string> Commands)
 {
     /// <summary>
-    /// Runs the doctor's checks on the unchanged CIB. Every finding therefore applies to Pacemaker, but some disappear
-    /// on import into Ocf.
+    /// Runs the doctor's checks on the unchanged CIB (Pacemaker's XML configuration). Every finding therefore applies
+    /// to Pacemaker, but some disappear on import into Ocf. <paramref name="corosync"/> is the path and the text of
+    /// <c>corosync.conf</c>, or null if none was given. <paramref name="origin"/> is the imported cluster.
     /// </summary>
     public static IEnumerable<DoctorFinding> FindAll(CibFile cib, (string, string)? corosync, PacemakerOrigin origin)
     {
@@ -24,6 +27,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
         var elements = origin.Files.Configuration.Descendants()
             .ToLookup(each => (cib.Path, ((IXmlLineInfo)each).LineNumber, ((IXmlLineInfo)each).LinePosition - 1));
         return from finding in ClusterDoctor.Examine((cib.Path, cib.Xml), corosync, new NoAgents())
+               // Drop the findings that rest on a guess about parts of the cluster that the input does not show.
                where cib.IsReliable(finding)
                let element = elements[(finding.File, finding.Line, finding.Column)].FirstOrDefault()
                select new DoctorFinding(
@@ -60,7 +64,6 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
         var cluster = origin.Cluster;
         // For an operation or an attribute, the grandparent is the resource or section that it belongs to.
         var owner = element.Parent?.Parent ?? element;
-        var firstNode = cluster.MemberNodes.Lowest;
         switch (kind)
         {
             case "no-fencing":
@@ -68,14 +71,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
                     ? [new Fix.EnableFencing()]
                     : [new Fix.AddPowerSwitch(), new Fix.EnableFencing()]);
             case "fence-race":
-                // Delay the first device that fences the first node, so that this node wins the race.
-                var devices =
-                    cluster.LevelsOf(firstNode).SelectMany(level => level.Devices).Where(each => !each.IsKdump);
-                var delays = devices.Take(1).Select(each => new Fix.Delay(
-                    each.Id,
-                    firstNode,
-                    each.LongestDelay + (each.IsPoisonPill ? each.Timeout / 3 : Remedies.DefaultDelay)));
-                return new FixCommands(origin).Translate(delays);
+                return GetFenceRaceCommands(origin);
             case "leftover-move":
                 script.ClearBans(GetAttribute(element, "rsc"));
                 break;
@@ -83,6 +79,7 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
                 script.SetMonitor(element, IsFenceDevice(element) ? TimeSpan.FromHours(1) : Remedies.DefaultMonitor);
                 break;
             case "ignored-stop-failure":
+                // This adds a comment to the script, for the command that follows.
                 if (!cluster.Properties.FencingEnabled) script.Add($"# as long as fencing is off:");
                 script.UpdateOperation(
                     owner, element, "on-fail", cluster.Properties.FencingEnabled ? "fence" : "block");
@@ -90,11 +87,10 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
             case "clone-restart":
                 script.SetMeta(element, "interleave", "true");
                 break;
-            // With this change, a pair that is not known to have two_node would lose its failover.
-            case "quorum-ignored" when cluster.MemberNodes.Count > 2
-                || (origin.Files.Corosync is not null && cluster.Quorum is { TwoNode: true } or { Device: not null }):
+            case "quorum-ignored" when CanStopWithoutQuorum(origin):
                 script.SetProperty("no-quorum-policy", "stop");
                 break;
+            // The element is a cluster property here, and a meta attribute of a resource in the next case.
             case "left-switched-off" when owner.Name == "crm_config":
                 script.SetProperty(GetAttribute(element, "name"), "false");
                 break;
@@ -104,5 +100,33 @@ internal sealed record DoctorFinding(Finding Finding, Attribution? Whose, IReadO
         }
 
         return script.Lines;
+    }
+
+    /// <summary>
+    /// Returns the commands that delay the first device that fences the first node. After a split, that node then wins
+    /// the race in which both nodes try to fence each other.
+    /// </summary>
+    private static IReadOnlyList<string> GetFenceRaceCommands(PacemakerOrigin origin)
+    {
+        var firstNode = origin.Cluster.MemberNodes.Lowest;
+        var devices =
+            origin.Cluster.LevelsOf(firstNode).SelectMany(level => level.Devices).Where(each => !each.IsKdump);
+        var delays = devices.Take(1).Select(device =>
+        {
+            var addedDelay = device.IsPoisonPill ? device.Timeout / 3 : Remedies.DefaultDelay;
+            return new Fix.Delay(device.Id, firstNode, device.LongestDelay + addedDelay);
+        });
+        return new FixCommands(origin).Translate(delays);
+    }
+
+    /// <summary>
+    /// Returns whether the cluster can still fail over with <c>no-quorum-policy=stop</c>. The survivor of a pair keeps
+    /// quorum only with <c>two_node</c> or a quorum device, and only <c>corosync.conf</c> shows whether it has one.
+    /// </summary>
+    private static bool CanStopWithoutQuorum(PacemakerOrigin origin)
+    {
+        if (origin.Cluster.MemberNodes.Count > 2) return true;
+        return origin.Files.Corosync is not null
+            && origin.Cluster.Quorum is { TwoNode: true } or { Device: not null };
     }
 }

@@ -52,16 +52,19 @@ internal static class RehearseCommand
             if (RehearsedService.ListFor(source.Cluster).Count == 0)
                 throw new CommandFailure(
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
+            // The failures that the file of --accept lists do not fail the rehearsal.
             var accepted = reportOptions.ReadAccepted(parsed, source.Cluster);
             var knownTimes = ReadTimes(parsed.GetValue(agentTimes), parsed.GetValue(deviceTimes), source, terminal);
             var maxDowntime = reportOptions.GetMaxDowntime(parsed);
             if (exhaustive.IsChosen(parsed))
             {
-                var matrix = exhaustive.Search(
-                    parsed, input, knownTimes, parsed.GetValue(seeds) ?? SeedSet.One, parsed.GetValue(minutes),
-                    terminal, stop).WithLimit(maxDowntime);
-                return Task.FromResult(
-                    reportOptions.CreateMatrixOutput(parsed, exhaustive.GetJobs(parsed)).Write(matrix, terminal, stop));
+                // An exhaustive rehearsal combines the faults with each other, and reports a matrix of the results.
+                var searchSeeds = parsed.GetValue(seeds) ?? SeedSet.One;
+                var matrix = exhaustive
+                    .Search(parsed, input, knownTimes, searchSeeds, parsed.GetValue(minutes), terminal, stop)
+                    .WithLimit(maxDowntime);
+                var matrixOutput = reportOptions.CreateMatrixOutput(parsed, exhaustive.GetJobs(parsed));
+                return Task.FromResult(matrixOutput.Write(matrix, terminal, stop));
             }
 
             var resourceCount = source.Cluster.Resources.Count;
@@ -98,7 +101,7 @@ internal static class RehearseCommand
             agents is null ? new() : AgentMeasureCommand.ReadModels(agents, terminal),
             devices is null ? new() : DeviceMeasureCommand.ReadModels(devices, terminal), source.History)
         {
-            // The import makes a remark about SBD's "msgwait" if it had to estimate that wait.
+            // The import makes a remark about SBD's "msgwait", the wait after a poison pill, if it had to estimate it.
             IsPillEstimated = source.Remarks.Any(each => each.What.Contains("msgwait", StringComparison.Ordinal)),
         };
 }

@@ -9,8 +9,8 @@ namespace Ocf.TestbedCli;
 internal sealed class ReportOptions(Terminal terminal)
 {
     /// <summary>
-    /// The default number of full timelines. It is small because a page with every event costs as much as dozens of
-    /// runs.
+    /// The default number of rows that get a full timeline. It is small because writing a page with every event of a
+    /// run takes as long as dozens of runs.
     /// </summary>
     public const int DefaultTimelines = 3;
 
@@ -48,8 +48,8 @@ internal sealed class ReportOptions(Terminal terminal)
     }
 
     /// <summary>
-    /// Rejects the options that an exhaustive rehearsal does not support. Its matrix has no rows that an accept file
-    /// could list.
+    /// Rejects the options that an exhaustive rehearsal does not support. Such a rehearsal reports a matrix of fault
+    /// combinations, and not the rows (a fault and a service) that an accept file lists.
     /// </summary>
     public void ValidateForExhaustive(CommandResult result, bool isShard)
     {

@@ -10,6 +10,13 @@ namespace Ocf.TestbedCli;
 /// Lists the faults that an exhaustive rehearsal combines: each <see cref="RehearsedFault"/> on each node, link, device
 /// and witness of a cluster, and the everyday operator commands.
 /// </summary>
+/// <remarks>
+/// Each fault has a name, a title, and scenario steps in YAML. <c>LastingSteps</c> stay in force until the rehearsal
+/// repairs the fault, and <c>TransientSteps</c> end by themselves. <c>IsApplicable</c> is false while the fault would
+/// have no effect, and <c>Latency</c> is how long its effect may take. <c>RemovedNode</c> names the kind of fault and
+/// the single node that it keeps out of the cluster, for <see cref="NodeSymmetry"/>. <c>NodesKeptOff</c> are broken
+/// machines that a fence device cannot boot again.
+/// </remarks>
 internal sealed class FaultCatalog(RehearsedCluster rehearsed)
 {
     /// <summary>
@@ -49,6 +56,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             LastingSteps = [$"power-off: {name}"], NodesKeptOff = NodeSet.Of(node), RemovedNode = ("power", node),
         };
         yield return power;
+        // A kernel panic differs from a power loss only if there is a kdump device, which confirms it after a while.
         var kdumpSteps = BreakDevices(each => each.IsKdump, "slow, takes: 10s..20s");
         if (kdumpSteps.Length > 0)
             yield return power with
@@ -75,7 +83,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
 
     private IEnumerable<SearchedFault> NodeComponentFaults(NodeId node, string name)
     {
-        // A single node has no link to unplug, and its clients would still reach it.
+        // In a cluster of one node, unplugging cuts no link and the clients would still reach the node. So it also
+        // loses its route to the clients.
         string[] route = _nodes.Length == 1 ? [$"lose-route: {name}"] : [];
         yield return new($"network-{name}", $"{name} loses the network")
         {
@@ -87,6 +96,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             ],
             RemovedNode = ("network", node),
         };
+        // Unlike the fault above, this one leaves the node its way to the fence devices.
         if (_nodes.Length > 1 && _cluster.Fencing.Any(DeviceKinds.NeedsNetwork))
             yield return new($"cable-{name}", $"the cluster cable of {name} is pulled")
             {
@@ -137,8 +147,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         }
 
         var linkEndpoints = _nodes.Length > 2 ? _nodes.Select(NameOf).ToArray() : [];
-        foreach (var (from, to) in linkEndpoints.SelectMany(
-            (_, i) => linkEndpoints.Skip(i + 1), (one, other) => (one, other)))
+        var links = linkEndpoints.SelectMany((_, i) => linkEndpoints.Skip(i + 1), (one, other) => (one, other));
+        foreach (var (from, to) in links)
             yield return new($"link-{from}-{to}", $"the link from {from} to {to} is cut")
             {
                 LastingSteps = [$"drop: {{from: {from}, to: {to}, both-ways: true}}"],
@@ -149,6 +159,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             {
                 LastingSteps = [$"link: {{from: {name}, both-ways: true, loss: {PacketLoss}}}"],
             };
+        // A network's failure is a fault of its own only if there is a second network.
         foreach (var network in _cluster.Networks.Count > 1 ? _cluster.Networks : [])
             yield return new($"switch-{network}", $"the network {network} fails")
             {
@@ -163,6 +174,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     {
         var singles = _nodes.Select(node => NodeSet.Of(node)).ToList();
         var firstHalf = singles.Take(_nodes.Length / 2);
+        // With at most five nodes, the smaller side of any split has one or two nodes.
         var pairs = singles.SelectMany((_, i) => singles.Skip(i + 1), (one, other) => one | other);
         var sides = _nodes.Length > MaxNodesForAllSplits
             ? singles.Append(firstHalf.Aggregate((all, each) => all | each))
@@ -196,6 +208,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             {
                 LastingSteps =
                 [
+                    // The devices that fence only nodes of this site are lost with it.
                     .. BreakDevices(device => site.Nodes.Contains(device.Targets) && !device.IsWatchdog, "hang"),
                     $"power-off: [{NamesOf(site.Nodes)}]",
                 ],
@@ -209,6 +222,10 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             LastingSteps = [$"fail-witness: {{how: down, name: {Quote(witness)}}}"], Latency = _quorum.LongestLease,
         };
 
+    /// <summary>
+    /// Lists the faults of one service. Its <c>Victims</c> are the members that the rehearsal kills, and its
+    /// <c>LastMembers</c> are the last enabled members; there is one of each for every replica.
+    /// </summary>
     private IEnumerable<SearchedFault> ServiceFaults(RehearsedService service)
     {
         foreach (var (name, title, node, isRunning) in FaultTargetsOf(service))
@@ -236,6 +253,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
                 Latency = service.Victims.Max(each => service.MonitorIntervalOf(each) + each.MonitorTimeout),
             };
             if (_nodes.Length == 1) continue;
+            // The standby demands the stop that is set to fail.
             yield return new($"stop-{name}", $"{title} cannot be stopped")
             {
                 LastingSteps = [.. service.LastMembers.Select(each => FailResourceStep(each, node, "action: stop")),
@@ -250,7 +268,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
 
     /// <summary>
     /// Returns the targets for a service's faults: wherever a single-instance service currently runs, or each node for
-    /// a replicated one.
+    /// a replicated one. <c>Node</c> is a node's name, or <c>owner(id)</c>, which a scenario resolves to the node that
+    /// runs the resource. <c>Runs</c> tests whether the service is active on the target.
     /// </summary>
     private IEnumerable<(string Name, string Title, string Node, Func<IFacts, bool> Runs)> FaultTargetsOf(
         RehearsedService service)
@@ -310,6 +329,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             yield return new($"switchover-{id}-{NameOf(node)}", $"switchover of {id} to {NameOf(node)}")
             {
                 TransientSteps = [$"switchover: {{resource: {group}, to: {NameOf(node)}}}"],
+                // The target must run an instance that is not promoted.
                 IsApplicable = facts =>
                     (facts.ActiveOn(firstMember.Index) - facts.PromotedOn(firstMember.Index)).Contains(node),
             };
