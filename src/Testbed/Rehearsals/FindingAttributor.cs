@@ -9,11 +9,15 @@ using static Ocf.Pacemaker.ClusterFiles;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Decides whether a finding applies to the original Pacemaker cluster or only to Ocf. Pacemaker is not simulated, so
-/// each answer needs evidence. A finding applies to both if both stacks have the rule behind it, and the import changed
-/// nothing that the rule reads. It applies only to Ocf if the CIB has a setting that avoids it. Anything else stays
-/// undecided.
+/// Decides whether a finding of a rehearsal applies to the original Pacemaker cluster too, or only to its import into
+/// Ocf.
 /// </summary>
+/// <remarks>
+/// Pacemaker is not simulated, so each answer needs evidence from its configuration (the CIB). A finding applies to
+/// both if both stacks have the rule behind it, and the import changed nothing that the rule reads. It applies only to
+/// Ocf if the CIB has a setting that avoids it. Anything else stays undecided. The <c>UndecidedIf…</c> methods return
+/// null if the import changed nothing, so <c>UndecidedIf…() ?? Both(…)</c> reads "both, unless the import differs".
+/// </remarks>
 internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster cluster)
 {
     private const string TimingReason = "it depends on the timing of events, and only Ocf's is simulated";
@@ -24,7 +28,11 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     private readonly ClusterFiles _files = origin.Files;
     private readonly ClusterConfiguration _configuration = cluster.Original;
 
-    /// <summary>Attributes the worst outage of a row, by the rule that fits its cause.</summary>
+    /// <summary>
+    /// Attributes the worst outage of a row (one fault on one service), by the rule that fits its cause. The cause
+    /// <see cref="OutageCause.None"/> means that the service came back, so the finding is a slow recovery. A row
+    /// without an outage is a service that never ran.
+    /// </summary>
     /// <param name="remedy">The remedy that helps; null if none does.</param>
     public Attribution Attribute(RehearsalRow row, Remedy? remedy) => row.WorstOutage switch
     {
@@ -43,6 +51,10 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         var outage => AttributePlacement(outage),
     };
 
+    /// <summary>
+    /// Attributes a failure under random faults. An outage applies to both stacks only if its remedy changes nothing
+    /// but the monitoring and failure handling of resources, which Pacemaker configures in the same way.
+    /// </summary>
     public Attribution Attribute(SwarmFailure failure, Remedy? remedy)
     {
         if (failure.Broken is { } broken) return AttributeViolation(broken);
@@ -74,6 +86,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
 
     private Attribution AttributeSlowFencing(Remedy? remedy)
     {
+        // If a shorter token alone is the remedy, the delay comes from Ocf's watchdog wait, which grows with the token.
         if (remedy?.Fixes is [Fix.ShortenToken] && origin.WatchdogWait is { } wait)
             return OnlyOcf($"Pacemaker waits {HumanFormat.ExactDuration(wait)}, and Ocf needs "
                 + $"{HumanFormat.ExactDuration(_configuration.Fencing[0].Timeout)} with Corosync's token");
@@ -81,6 +94,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
             ?? Both("Pacemaker tries one device after another");
     }
 
+    /// <summary>Attributes a slow recovery of the "victim", the member resource that the fault has killed.</summary>
     private Attribution AttributeSlowMonitor(RehearsalRow row) =>
         origin.PrimitiveOf(row.Service.Victims.First().Id) switch
         {
@@ -96,16 +110,17 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     {
         if (Requires(row.Service, "quorum", "nothing"))
             return OnlyOcf("Pacemaker obeys 'requires' and recovers it without fencing");
-        if (origin.WatchdogWait is not null && _configuration.Quorum.TwoNode
-            && !_configuration.Fencing.Any(each => each.IsWatchdog))
+        var hasUnimportedWatchdogInPair = origin.WatchdogWait is not null && _configuration.Quorum.TwoNode
+            && !_configuration.Fencing.Any(each => each.IsWatchdog);
+        if (hasUnimportedWatchdogInPair)
             return Undecided("Pacemaker may rely on SBD's watchdog, which is unsafe with two_node: both keep quorum");
         return UndecidedIfFencingDiffers()
             ?? Both("Pacemaker has the same devices, and waits for a confirmed fencing too");
     }
 
     /// <summary>
-    /// Attributes an outage that is caused by lost quorum. A cluster that needs no quorum may still lack a device that
-    /// confirms the loss of a node.
+    /// Attributes an outage that is caused by lost quorum. With <c>no-quorum-policy=ignore</c> Pacemaker needs no
+    /// quorum, but it recovers only if a device confirms that the lost node is off.
     /// </summary>
     private Attribution AttributeQuorumLoss(RehearsalRow row, Remedy? remedy)
     {
@@ -113,13 +128,20 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         if (Requires(row.Service, "nothing")) return OnlyOcf("Pacemaker obeys 'requires' and runs it without quorum");
         if (origin.Option("no-quorum-policy") != "ignore")
             return UndecidedIfQuorumDiffers() ?? Both("Corosync counts the same votes");
-        var canFence = row.Fault.Name is "network" or "split"
-            || remedy?.Fixes.Any(each => each is Fix.AddPowerSwitch or Fix.AddWatchdogs) == false;
+        // The existing devices are taken to suffice if only the network has failed, or if a remedy helps in Ocf without
+        // adding a device.
+        var isNetworkFault = row.Fault.Name is "network" or "split";
+        var canFence = isNetworkFault
+            || (remedy is not null && !remedy.Fixes.Any(each => each is Fix.AddPowerSwitch or Fix.AddWatchdogs));
         return canFence
             ? OnlyOcf(IgnoreReason)
             : Undecided($"{IgnoreReason}, but only if a device confirms the fencing");
     }
 
+    /// <summary>
+    /// Attributes an outage in which no usable node is left. In a pair that is usually the result of a fence race, in
+    /// which both nodes keep quorum and try to fence each other.
+    /// </summary>
     private Attribution AttributeFenceRace(RehearsalRow row)
     {
         if (_configuration.AllNodes.Count == 1) return Both("it has one node");
@@ -139,6 +161,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         var member = row.Fault.TargetsIn(row.Service).First();
         var primitive = origin.PrimitiveOf(member.Id) ?? new XElement("primitive");
         var stop = _files.GetOperations(primitive).Where(each => GetAttribute(each, "name") == "stop");
+        // The fault "stop" makes the member's stop fail, "death" kills it, and "route" cuts its node off from clients.
         return (row.Fault.Name, member) switch
         {
             ("stop", _) when stop.Any(each => GetAttribute(each, "on-fail") == "ignore") =>
@@ -170,6 +193,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
             return UndecidedIfChanged(origin.FindPlacementRemark(service.Dependencies))
                 ?? Both("Pacemaker obeys the same constraints");
         if (_placement.MayStart(service, _configuration.AllNodes)) return Undecided(PromotionReason);
+        // FixedFacts.Decide is true of a rule that reads only a node's name or kind. Any other rule is dynamic.
         var hasDynamicRules = _configuration.Locations.Any(each => !each.Rules.All(FixedFacts.Decide)
             && each.Resources.Any(id => service.Dependencies.Any(need => need.Has(id))));
         if (hasDynamicRules) return Undecided("its rules read values that may be different on your nodes");
@@ -178,8 +202,7 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     }
 
     /// <summary>
-    /// Attributes an outage by planning with Pacemaker's rules. If the service does not start even with all nodes, that
-    /// plan is no evidence about the fault.
+    /// Attributes an outage by planning with Pacemaker's rules on the nodes that the fault has left.
     /// </summary>
     private Attribution AttributePlacement(Outage outage)
     {
@@ -187,8 +210,15 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         var isConfined = outage.Cause == OutageCause.Confined;
         var change = origin.FindPlacementRemark(service.Dependencies);
         var mayStart = _placement.MayStart(service, outage.Remaining);
-        if (!mayStart && (_placement.Starts(service, _configuration.AllNodes) || (isConfined && change is null)))
-            return Both("by Pacemaker's rules none of the remaining nodes may run it either");
+        // That Pacemaker would not start the service is evidence only if the fault is the reason. It is if the service
+        // starts with all nodes, or if constraints that the import has not changed exclude the remaining nodes.
+        if (!mayStart)
+        {
+            var isConfinedInCibToo = isConfined && change is null;
+            if (_placement.Starts(service, _configuration.AllNodes) || isConfinedInCibToo)
+                return Both("by Pacemaker's rules none of the remaining nodes may run it either");
+        }
+
         return UndecidedIfChanged(change) ?? Undecided("no setting that both have explains it");
     }
 
@@ -202,8 +232,8 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
                 && values.Contains(_files.FindMetaValue(primitive, "requires")));
 
     /// <summary>
-    /// Returns "undecided" if the import changed the fencing, else null. Changes to a poison pill are ignored, because
-    /// a delay or a longer wait does not change whether it confirms.
+    /// Returns "undecided" if the import changed the fencing, else null. Changes to a poison pill or a watchdog are
+    /// ignored, because another delay or a longer wait does not change whether such a device confirms the fencing.
     /// </summary>
     private Attribution? UndecidedIfFencingDiffers()
     {
@@ -227,8 +257,10 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     {
         if (_configuration.Fencing.Any(each => each.Agent == FencingDevice.WatchdogAgent))
             return Undecided("Ocf turns to the watchdog when a device fails, and Pacemaker may never do so");
-        if (_configuration.AllNodes.Select(_configuration.LevelsOf)
-            .Any(levels => levels.Except(_configuration.Topology).Count() > 1))
+        // A level that is not in the topology is implicit: a node without configured levels gets one for each device.
+        var hasSeveralImplicitLevels = _configuration.AllNodes.Select(_configuration.LevelsOf)
+            .Any(levels => levels.Except(_configuration.Topology).Count() > 1);
+        if (hasSeveralImplicitLevels)
             return Undecided("without fencing levels Pacemaker may try the devices in another order");
         return null;
     }

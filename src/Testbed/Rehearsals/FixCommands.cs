@@ -5,11 +5,16 @@ using static Ocf.Pacemaker.ClusterFiles;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Translates one remedy into the commands that make the same change in the Pacemaker cluster.</summary>
+/// <summary>
+/// Translates one remedy into the commands that make the same change in the Pacemaker cluster. A call of
+/// <c>_script.Add</c> with two texts gives the command for pcs and for crmsh, and only one of them is printed.
+/// </summary>
 internal sealed class FixCommands(PacemakerOrigin origin)
 {
     private readonly PacemakerScript _script = new(origin);
     private readonly ClusterFiles _files = origin.Files;
+
+    /// <summary>Whether the cluster has a quorum device, or an earlier fix of this remedy has added one.</summary>
     private bool _hasArbiter = origin.Cluster.Quorum.Device is not null;
 
     private string PowerAgent => Platform.PowerAgentOf(origin.Cluster);
@@ -20,6 +25,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     /// </summary>
     public IReadOnlyList<string> Translate(IEnumerable<Fix> fixes)
     {
+        // False sorts before true, so AddPowerSwitch comes first.
         foreach (var fix in fixes.OrderBy(each => each is not Fix.AddPowerSwitch)) Write(fix);
         return _script.Lines;
     }
@@ -89,6 +95,10 @@ internal sealed class FixCommands(PacemakerOrigin origin)
         }
     }
 
+    /// <summary>
+    /// Writes the commands that create a fence device: a switched power distribution unit (PDU), or the agent of the
+    /// cluster's cloud. The words in capitals are placeholders for the administrator to fill in.
+    /// </summary>
     private void AddPowerSwitch()
     {
         var isPdu = PowerAgent == Platform.PduAgent;
@@ -114,8 +124,8 @@ internal sealed class FixCommands(PacemakerOrigin origin)
     }
 
     /// <summary>
-    /// Adds the device as the last fencing level. A node with levels uses no other device, so a node that had no levels
-    /// gets one for each device.
+    /// Adds the device as the last fencing level of every node. Once a node has levels, Pacemaker uses no device
+    /// outside them. So a node that had no levels first gets one for each of its existing devices.
     /// </summary>
     private void AddLastLevel(string id)
     {
@@ -124,6 +134,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
             (Target: TargetOf(each), Index: CibValue.ParseCount(GetAttribute(each, "index")) ?? 1,
                 Devices: GetAttribute(each, "devices")))
             .ToList();
+        // Each target that has levels (a node, a name pattern or an attribute) gets one more after its highest.
         var newLevels = existingLevels.GroupBy(each => each.Target)
             .Select(levelsOfTarget =>
                 (Target: levelsOfTarget.Key, Index: levelsOfTarget.Max(each => each.Index) + 1, Devices: id)).ToList();
@@ -248,6 +259,7 @@ internal sealed class FixCommands(PacemakerOrigin origin)
 
     private void Admit(Fix.Admit admit)
     {
+        // The first part is the service's outermost resource. In an opt-in cluster any positive score admits a node.
         foreach (var id in origin.PartsOf(admit.Service).Take(1).Select(IdOf))
         foreach (var node in admit.Nodes.Select(origin.NameOf))
             _script.Add(

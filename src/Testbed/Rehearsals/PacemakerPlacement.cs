@@ -5,18 +5,21 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Computes placements from the original CIB by Pacemaker's rules, so that the import cannot influence the answer.
+/// Computes placements from the original CIB (Pacemaker's configuration) by Pacemaker's rules, so that the import
+/// cannot influence the answer.
 /// </summary>
 internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluster cluster)
 {
+    /// <summary>The plans so far, by the nodes that are not in standby and those that have a promotion score.</summary>
     private readonly Dictionary<(NodeSet Nodes, NodeSet Scored), Schedule> _plans = [];
 
     /// <summary>Whether the service starts on these nodes, if nothing runs yet and the others are in standby.</summary>
     public bool Starts(RehearsedService service, NodeSet nodes) => Starts(service, nodes, scoredNodes: nodes);
 
     /// <summary>
-    /// Whether it starts for any choice of the promoted instances. An agent sets its score only when it has started, so
-    /// one plan with equal scores is no evidence that the service stays down.
+    /// Whether the service starts for at least one choice of the promoted instances. In a real cluster the agents set
+    /// the promotion scores, so a plan in which all nodes have the same score is no evidence that the service stays
+    /// down. Each node is therefore also tried as the only one with a score.
     /// </summary>
     public bool MayStart(RehearsedService service, NodeSet nodes) => Starts(service, nodes)
         || (origin.Files.Primitives.Any(origin.IsPromotable)
@@ -31,6 +34,7 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
             _plans[(nodes, scoredNodes)] = plan;
         }
 
+        // The service counts as started if its last member is placed, and is promoted where that is needed.
         var lastPrimitive =
             origin.PrimitiveOf(service.LastMembers.First().Id) ?? origin.PartsOf(service.Id).LastOrDefault();
         var id = lastPrimitive is null ? service.Id : ClusterFiles.IdOf(lastPrimitive);
@@ -47,6 +51,7 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
         var input = origin.Input;
         var rules = new RuleAttributes(cluster.Original);
         var activeNodeNames = nodes.Select(origin.NameOf);
+        // The attributes as they would be once all agents run. "master-ID" is the promotion score of a primitive.
         KeyValuePair<string, string>[] attributes =
         [
             .. cluster.AssumedAttributes,
@@ -79,10 +84,12 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
             ],
         };
 
+        // An attribute set with the highest priority, so that it overrides the node's own attributes.
         AttributeBlock StateOf(NodeDefinition node) => new(
             Id: "", Resources.Score.Infinity, Rule: null,
             [new("standby", activeNodeNames.Contains(node.Name) ? "off" : "on"), .. AttributesOf(node)]);
 
+        // All nodes get the same attributes, but only the scored nodes get the promotion scores.
         IEnumerable<KeyValuePair<string, string>> AttributesOf(NodeDefinition node) => attributes
             .DistinctBy(each => each.Key)
             .Where(each => !each.Key.StartsWith("master-", StringComparison.Ordinal)

@@ -6,7 +6,9 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Builds and runs the scenario for one fault on one node, and measures the outage of each of the given services.
+/// Builds and runs the scenario for one fault on one node, and measures the outage of each of the given services. The
+/// cluster first settles, and the fault then strikes at a time that the seed picks within a window. The run ends when
+/// nothing has changed for long enough.
 /// </summary>
 internal sealed class RehearsalCell(
     RehearsedCluster cluster, RehearsedFault fault, IReadOnlyList<RehearsedService> services, NodeId node)
@@ -26,7 +28,10 @@ internal sealed class RehearsalCell(
     private TimeSpan FaultWindowLength =>
         DetectionTime < cluster.Cluster.Timing.Token ? cluster.Cluster.Timing.Token : DetectionTime;
 
-    /// <summary>The longest time that monitors need to notice a death; zero for the other faults.</summary>
+    /// <summary>
+    /// The longest time that monitors need to notice the death of a resource: the interval, times the number of bad
+    /// results that make a failure. Zero for the other faults.
+    /// </summary>
     private TimeSpan DetectionTime => LongestWaitAfterDeath(service =>
         service.Victims.Max(each => service.MonitorIntervalOf(each) * each.Watch.Failures));
 
@@ -38,8 +43,10 @@ internal sealed class RehearsalCell(
         cluster.Timeout + fault.Latency + DetectionTime
             + LongestWaitAfterDeath(service => service.Victims.First().FailureTimeout);
 
+    /// <summary>A generous limit of the simulated time, meant to stop a cluster that never settles.</summary>
     private TimeSpan RunLimit => 4 * cluster.SettleTime + FaultWindowLength + 3 * Timeout;
 
+    /// <summary>False only if the cluster both ignores the loss of quorum and has no fencing.</summary>
     private bool NeedsQuorum =>
         cluster.Cluster.Properties is not { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false };
 
@@ -47,8 +54,10 @@ internal sealed class RehearsalCell(
     /// <param name="limit">The downtime limit that the row has exceeded; null if it has not.</param>
     public string WriteScenario(RehearsedService service, SeedSet seeds, TimeSpan? limit = null)
     {
-        // The next round of a fence loop may come long after the service is back.
-        var hold = cluster.Cluster.Quorum is { TwoNode: true, Waits: false } ? Timeout : Hold;
+        // In a pair without wait-for-all, a fenced node has quorum after its boot and may fence its peer in turn. The
+        // next round of that loop may come long after the service is back, so the service must stay up for longer.
+        var mayLoopFencing = cluster.Cluster.Quorum is { TwoNode: true, Waits: false };
+        var hold = mayLoopFencing ? Timeout : Hold;
         var name = $"{service.Id}-{fault.Name}";
         var title = fault.Title[..Math.Min(fault.Title.Length, MaxTitleLength)];
         var from = TimeText.Write(cluster.SettleTime);
@@ -107,12 +116,14 @@ internal sealed class RehearsalCell(
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
         var faultTime = run.Deeds.FirstOrDefault(action => action.Step.Id == "fault")?.At ?? TimeSpan.Zero;
         var broken = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
+        // The nodes that could take a service over. These two faults put the node in standby, so it does not count.
         var remaining = fault.Name is "stop" or "standby" ? observer.Reachable - node : observer.Reachable;
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
-        // After a failed stop the target is still a member, so only the fencing log shows that the fencing failed.
-        var hasFencingFailed = wasFenced && fault.Name == "stop"
-            && !run.Fencing
-                .Any(each => each.Time > faultTime.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
+        // After a failed stop the node is still a member and never becomes unclean. So only the log shows that its
+        // fencing failed: a device was asked, but no node's power was cut or restored after the fault.
+        var hasPowerChanged = run.Fencing
+            .Any(each => each.Time > faultTime.Ticks && each.Kind is FencingKind.Cut or FencingKind.Restored);
+        var hasFencingFailed = wasFenced && fault.Name == "stop" && !hasPowerChanged;
         var clusterWideCause = FindClusterWideCause(observer, hasFencingFailed);
         // The earliest times at which the fenced nodes that have rejoined can have finished their boot.
         var bootEnds = run.Fencing
@@ -125,6 +136,7 @@ internal sealed class RehearsalCell(
             var spans = observer.OutagesSince(service, faultTime);
             var end = spans.Length == 0 ? 0 : spans[^1].Until;
             var isStillDown = end == run.VirtualTime.Ticks;
+            // The run never settled, and the service went down at least three times.
             var keepsFailing = run.VirtualTime >= scenario.Limit && spans.Length > 2;
             return new Outage(this, service, seed, observer.NodesBefore(service, faultTime), faultTime, spans)
             {
@@ -166,6 +178,10 @@ internal sealed class RehearsalCell(
     private RunOptions OptionsOf(RunObserver observer) =>
         observer.CreateRunOptions(cluster.SettleTime + FaultWindowLength, Hold, Timeout);
 
+    /// <summary>
+    /// Returns the longest of the services' waits, ignoring any above <see cref="LongestWait"/>. Zero unless the fault
+    /// is the death of a resource.
+    /// </summary>
     private TimeSpan LongestWaitAfterDeath(Func<RehearsedService, TimeSpan> wait) =>
         fault.IsDeath ? services.Select(wait).Where(each => each <= LongestWait).DefaultIfEmpty().Max() : default;
 

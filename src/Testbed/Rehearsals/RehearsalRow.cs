@@ -6,11 +6,16 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>Summarizes the effect of all runs of one fault on one service, as a row of the report.</summary>
+/// <remarks>
+/// Each run gives one <see cref="Outage"/>. Its <c>IsLost</c> means that the service did not come back while the fault
+/// lasted, and its <c>Broken</c> is the violated invariant for which this service is blamed, if any.
+/// </remarks>
 /// <param name="limit">The longest downtime that the user accepts; null for any.</param>
 internal sealed class RehearsalRow(
     RehearsedCluster cluster, RehearsedService service, RehearsedFault fault, IReadOnlyList<Outage> outages,
     TimeSpan? limit = null)
 {
+    /// <summary>The downtimes in ticks, in ascending order, of the runs in which the service came back.</summary>
     private readonly long[] _downtimes =
         [.. outages.Where(outage => !outage.IsLost).Select(outage => outage.Downtime.Ticks).Order()];
 
@@ -49,7 +54,7 @@ internal sealed class RehearsalRow(
     public bool RecoversSafely => WorstOutage is { IsLost: false, Broken: null };
 
     /// <summary>Whether the service always came back safely, but later than the limit allows.</summary>
-    public bool IsTooSlow => RecoversSafely && WorstDowntime > limit;
+    public bool IsTooSlow => RecoversSafely && limit is { } maxDowntime && WorstDowntime > maxDowntime;
 
     public TimeSpan? ExceededLimit => IsTooSlow ? limit : null;
 
@@ -65,6 +70,7 @@ internal sealed class RehearsalRow(
     {
         null => "it never ran",
         { Broken: not null } => "unsafe" + FormatShareOfRuns(outages.Count(each => each.Broken is not null)),
+        // The only runs that fail are those in which the service did not even start before the fault.
         _ when UnrecoveredRuns > 0 && UnrecoveredRuns == NeverRanSeeds.Length => NeverRanText,
         { IsLost: true } =>
             "until repaired" + FormatShareOfRuns(UnrecoveredRuns - NeverRanSeeds.Length)
@@ -86,6 +92,7 @@ internal sealed class RehearsalRow(
             var agents = members.Select(member => member.Agent);
             if (wasFenced) agents = agents.Concat(cluster.Cluster.Fencing.Select(device => device.Agent));
             var bases = cluster.Models.SourcesOf(agents).Select(source => source.Basis);
+            // TimeBasis is ordered from the most to the least reliable.
             return bases.DefaultIfEmpty(TimeBasis.Guessed).Max();
         }
     }
@@ -112,6 +119,7 @@ internal sealed class RehearsalRow(
         { Cause: OutageCause.Recurs } =>
             "The service comes back, but goes down again and again while the fault lasts.",
         { Cause: OutageCause.NotStarted } => WhyNotStarted(fault.TargetsIn(service).First()),
+        // In the remaining cases the service came back, so the text explains why that took as long as it did.
         _ when fault.IsDeath => "Its recovery begins only when the next monitor finds the failure, which takes up to "
             + $"{HumanFormat.ExactDuration(service.Victims.Max(service.MonitorIntervalOf))}.",
         _ when cluster.Original.Fencing is [{ IsWatchdog: true }] =>

@@ -8,6 +8,8 @@ namespace Ocf.TestbedCli;
 
 /// <summary>A configuration change that may fix a problem found by a rehearsal.</summary>
 /// <param name="Text">An imperative without its full stop, in the words of a cluster file.</param>
+/// <param name="Fixes">The same change as data, from which the commands for Pacemaker are written.</param>
+/// <param name="Apply">Makes the change in a configuration, so that the rehearsal can try it.</param>
 internal sealed record Remedy(
     string Text, IReadOnlyList<Fix> Fixes, Func<ClusterConfiguration, ClusterConfiguration> Apply)
 {
@@ -58,16 +60,19 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         cluster is { MemberNodes.Count: 2, Quorum.Witness: null, Properties.PriorityFencingDelay.Ticks: 0 };
 
     /// <summary>Returns the remedies that fit the cause of an outage, in the order in which to try them.</summary>
+    /// <remarks>A row without a worst outage is a service that never ran.</remarks>
     /// <param name="rows">The rows of one fault, all with the same cause.</param>
     public IEnumerable<Remedy> For(IReadOnlyList<RehearsalRow> rows)
     {
         var fault = rows[0].Fault;
         var services = rows.Select(row => row.Service).ToList();
+        // The service comes back safely, so all that is left to improve is the speed.
         if (rows[0].RecoversSafely)
             return fault.IsDeath
                 ? ProposeShorterMonitors(services.FindAll(HasSlowMonitor))
                 : [.. ProposeShorterTimeouts(rows), .. ProposeShorterToken()];
         // Whether the fault itself takes out a fence device or a whole site. Another power switch is then not proposed.
+        // The first kind is named like "power-with-DEVICE", and the second like "site-NAME".
         var breaksDevice = fault.Name.Contains("-with-", StringComparison.Ordinal)
             || fault.Name.StartsWith("site-", StringComparison.Ordinal);
         return rows[0].WorstOutage switch
@@ -93,11 +98,16 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         };
     }
 
+    /// <summary>Returns the remedies to try for a failure under random faults.</summary>
     /// <param name="service">The service that stays down after random faults; null if they were unsafe.</param>
     public IEnumerable<Remedy> ForRandomFaults(RehearsedService? service) =>
         service is null ? SafetyRemedies() : [.. RecoveryRemedies(service.Dependencies),
             .. FallbackRemedies(breaksDevice: false), .. QuorumRemedies()];
 
+    /// <summary>
+    /// Returns the remedies for services that the constraints allow on none of the remaining nodes. Allowing more nodes
+    /// may not suffice, because those nodes also need quorum and working fencing to take a service over.
+    /// </summary>
     private IEnumerable<Remedy> ForConfinedServices(IReadOnlyList<RehearsedService> services, bool breaksDevice)
     {
         IEnumerable<Remedy> takeover = _cluster.Properties.FencingEnabled
@@ -117,8 +127,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     ];
 
     /// <summary>
-    /// Returns whether a shorter monitor interval would save enough time. A trial that gains more than the interval
-    /// shrinks was only lucky with its agents' random durations.
+    /// Returns whether the default monitor interval would save enough time to be worth a trial. This is decided from
+    /// the intervals, because a trial can also appear to gain time by luck, as the agents' durations are random.
     /// </summary>
     private static bool HasSlowMonitor(RehearsedService service) =>
         service.Victims.Any(each => service.MonitorIntervalOf(each) - DefaultMonitor >= Adviser.MinDowntimeGain);
@@ -127,6 +137,10 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     private static IEnumerable<Remedy> CombinePairs(IEnumerable<Remedy> firsts, IEnumerable<Remedy> seconds) =>
         firsts.SelectMany(first => seconds.Where(each => !each.Fixes.Any(first.Fixes.Contains)).Select(first.And));
 
+    /// <summary>
+    /// Returns the remedies for a violated invariant: each safer setting alone, all of them together, each change of
+    /// quorum or fencing, and finally each pair of a setting and such a change.
+    /// </summary>
     private IEnumerable<Remedy> SafetyRemedies()
     {
         Remedy[] settingRemedies = [.. SafeSettingRemedies()];
@@ -173,6 +187,10 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             [.. cluster.Topology.Select(level => new FencingLevel(level.Target, [.. level.Devices.Select(change)]))],
     };
 
+    /// <summary>
+    /// Returns the changes of quorum and fencing that can restore safety. A pair without <c>wait-for-all</c> needs
+    /// special ones, because each of its nodes has quorum on its own as soon as it boots.
+    /// </summary>
     private IEnumerable<Remedy> SafeQuorumRemedies()
     {
         if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return FencingRemedies();
@@ -184,6 +202,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             : [.. FencingRemedies(), .. CombinePairs(FencingRemedies(), [wait])];
     }
 
+    /// <summary>Proposes ways to turn fencing on; none if it is on already.</summary>
     private IEnumerable<Remedy> FencingRemedies()
     {
         if (_cluster.Properties.FencingEnabled) return [];
@@ -221,6 +240,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             "add the nodes' watchdogs as the last fencing level "
             + $"('fence_watchdog', 'timeout: {TimeText.Write(timeout)}')",
             FencingDevice.WatchdogAgent, timeout, new Fix.AddWatchdogs(timeout));
+        // With 'two-node' both nodes keep quorum in a split, so neither would let its watchdog expire.
         yield return _cluster.Quorum.TwoNode ? ArbiterRemedy.And(watchdog) : watchdog;
     }
 
@@ -235,6 +255,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             $"add {device} '{PowerAgent}', as the last fencing level", PowerAgent,
             _cluster.Properties.FencingTimeout, new Fix.AddPowerSwitch());
         if (origin is null || !CanRace(_cluster)) return added;
+        // The last node waits before it fences, so that the first one wins the race.
         var node = _cluster.MemberNodes.Select(each => each)[^1];
         var delays = new TimeSpan[_cluster.Nodes.Count];
         delays[node.Index] = DefaultDelay;
@@ -253,14 +274,15 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             var device = new FencingDevice(
                 cluster.Fencing.Count, $"added-{agent}", agent, cluster.AllNodes, Parameters: [], timeout,
                 new TimeSpan[cluster.Nodes.Count]);
+            // Only the nodes with configured levels need an entry. For the others, each device is a level anyway.
             var levels = cluster.Topology.Select(level => level.Target).Distinct()
                 .Select(node => new FencingLevel(node, [device]));
             return cluster with { Fencing = [.. cluster.Fencing, device], Topology = [.. cluster.Topology, .. levels] };
         });
 
     /// <summary>
-    /// Proposes a poison pill delay for a pair. Both nodes reset unless one reads its own pill before it writes the
-    /// other's.
+    /// Proposes a poison pill delay for a pair. In a split each node writes a pill for the other, so both reset. With a
+    /// delay, one node reads its own pill and resets before it has written the other's.
     /// </summary>
     private IEnumerable<Remedy> ProposeDelay() =>
         _cluster.Fencing.Where(each => _cluster.Quorum.TwoNode && each.IsPoisonPill)
@@ -291,8 +313,9 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     }
 
     /// <summary>
-    /// Proposes the default token and a shorter watchdog wait. The import lengthens that wait to what Corosync's long
-    /// token requires in Ocf.
+    /// Proposes the default token and a shorter watchdog wait, for an imported cluster whose only device is the
+    /// watchdog. Ocf's wait must last a certain number of tokens, so the import lengthens it if Corosync has a long
+    /// token.
     /// </summary>
     private IEnumerable<Remedy> ProposeShorterToken()
     {
@@ -319,6 +342,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     private IEnumerable<Remedy> ProposeShorterTimeouts(IReadOnlyList<RehearsalRow> rows)
     {
         var longest = rows.Max(row => row.WorstDowntime);
+        // The devices before the last level. One whose timeout exceeds the downtime cannot have been waited out.
         var earlyDevices = _cluster.AllNodes.Select(_cluster.LevelsOf).SelectMany(levels => levels.SkipLast(1))
             .SelectMany(level => level.Devices).Where(each => !each.IsWatchdog && each.Timeout <= longest)
             .DistinctBy(each => each.Id).ToList();
@@ -360,6 +384,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
                 id => new Fix.SetOnFail(id, "monitor", OnFail.Restart)),
             .. MemberRemedies(
                 services, "'failure-timeout: 1m'",
+                // A failure timeout of zero means that failures never expire.
                 (_, each) => each is { MigrationThreshold: > 0, FailureTimeout.TotalMinutes: 0 or > 1 },
                 each => each with { FailureTimeout = DefaultFailureTimeout }, id => new Fix.FailureTimeout(id)),
         ];
@@ -380,7 +405,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         id => new Fix.SetOnFail(id, "stop", OnFail.Fence));
 
     /// <summary>
-    /// Returns the remedy that gives a setting to every member resource that lacks it; nothing if none does.
+    /// Returns the remedy that applies <paramref name="change"/> to every member resource that <paramref name="lacks"/>
+    /// the setting; nothing if none does.
     /// </summary>
     private static IEnumerable<Remedy> MemberRemedies(
         IReadOnlyList<RehearsedService> services, string setting, Func<RehearsedService, Resource, bool> lacks,
@@ -420,6 +446,8 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         ];
         return all.DistinctBy(each => each.Key);
 
+        // Returns one remedy that opens the given nodes to every needed service that has any: by removing its bans, or
+        // else by giving it a positive score there, which an opt-in cluster requires.
         IEnumerable<Remedy> ProposeAllowing(
             Func<string, string> text, Func<RehearsedService, NodeSet> nodes, bool removesBan)
         {

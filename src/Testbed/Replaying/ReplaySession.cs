@@ -81,6 +81,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
     private string? Navigate(string command, string? argument)
     {
         var before = machine.Look();
+        // The argument as a number: a count for "step" and "back", or an event's number for "event".
         var count = 1L;
         var isValidCount = argument is null
             || (long.TryParse(argument, NumberStyles.None, CultureInfo.InvariantCulture, out count) && count > 0);

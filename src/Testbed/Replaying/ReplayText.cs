@@ -5,7 +5,10 @@ using Ocf.Sim;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Prints the position, the node states and the causal chain in a replay.</summary>
+/// <summary>
+/// Prints the position, the node states and the causal chain in a replay. An event is one step of the simulator, and a
+/// key event is a change that matters to a reader, such as a new view.
+/// </summary>
 internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Terminal terminal)
 {
     private const int MaxCausesShown = 20;
@@ -16,6 +19,7 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
     public void ShowPosition()
     {
         var events = machine.Recording.Events;
+        // The recording ends at the current event, unless the run is longer than a recording may be.
         if (events.Count == 0) _output.WriteLine("before the first event");
         else if (machine.Event > events.Count) _output.WriteLine($"event {HumanFormat.Number(machine.Event)}");
         else _output.WriteLine(Describe(events[^1]));
@@ -46,7 +50,9 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
                 + $"{change.Before ?? "(none)"} -> {change.After ?? "(none)"}");
     }
 
-    /// <summary>Prints the current event and the chain of its causes.</summary>
+    /// <summary>
+    /// Prints the current event and the chain of its causes. A series of alike events is shown as one and a count.
+    /// </summary>
     public void ShowCauses()
     {
         RecordedEvent? lastShown = null;
@@ -94,6 +100,7 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
             $"event {HumanFormat.Number(recorded.Number)} at {HumanFormat.RunTime(new TimeSpan(recorded.Time))}";
         var subject = recorded.Node is { } node ? scenario.Cluster.NameOf(node) : "";
         var contentName = EventWords.NameOf(recorded.Content);
+        // A negative index means that the event is not addressed to a component.
         var component = recorded.Component < 0 ? "" : machine.Recording.Roles[recorded.Component];
         return recorded.Kind switch
         {

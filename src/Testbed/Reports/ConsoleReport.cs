@@ -31,6 +31,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         _out.WriteLine();
         if (scenario.Story.Count > 0) WriteKeyEvents(scenario);
         _out.WriteLine($"Claims, {SeedsInWords(scenario.Seeds)}");
+        // An invariant is "not exercised" if no run gave it anything to check. Those are only listed by name.
         var byIsNotExercised = scenario.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
         var exercised = byIsNotExercised[false];
         var notExercised = byIsNotExercised[true];
@@ -47,6 +48,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         _out.WriteLine($"repeat: {scenario.Repeat}");
     }
 
+    /// <summary>Writes a scenario's verdict, and only those claims and limits that need attention.</summary>
     private void WriteShort(ScenarioReport scenario)
     {
         _out.WriteLine(
@@ -62,12 +64,16 @@ internal sealed class ConsoleReport(Terminal terminal)
 
         if (scenario.Excused is { Excused: > 0, Line: { } exemptionLine }) _out.WriteLine($"        {exemptionLine}");
         // Most runs leave some invariant unexercised. A run that exercises none must not look like an ordinary pass.
+        // Only invariants have judgements, so this leaves out the scenario's own claims.
         var invariants = scenario.Claims.Where(claim => claim.Judgements.Runs > 0).ToList();
         if (invariants.TrueForAll(claim => claim.Judgements.Overall == Judgement.NotExercised))
             JudgementText.WriteNotExercised(invariants.Select(claim => claim.Id), _out);
         foreach (var limit in scenario.Limits)
-            if (limit.Verdict != Verdict.Held && limit.Actual is not null)
-                WriteLimit(limit);
+        {
+            var wasMeasured = limit.Actual is not null;
+            if (wasMeasured && limit.Verdict != Verdict.Held) WriteLimit(limit);
+        }
+
         JudgementText.WriteRemarks(scenario.Remarks, scenario.RemarksFail, terminal);
         if (scenario.Verdict != RunVerdict.Passed)
             foreach (var line in Totals(scenario))
@@ -75,6 +81,9 @@ internal sealed class ConsoleReport(Terminal terminal)
         _out.WriteLine(terminal.Dim($"        {scenario.Repeat}"));
     }
 
+    /// <summary>
+    /// Returns the lines that group the failed runs and, if runs went on after a failed claim, their longest times.
+    /// </summary>
     private static IEnumerable<string> Totals(ScenarioReport scenario) =>
         scenario.Groups.Lines()
             .Concat(scenario.Options.StopAtBrokenClaim ? [] : MeasuredTable.FormatLongestTimes(scenario));

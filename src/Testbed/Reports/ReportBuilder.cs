@@ -13,7 +13,10 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     private const int MaxFailuresShown = 5;
 
     private readonly OrderedDictionary<(string Kind, string Id), ClaimAccumulator> _claims = [];
+
+    /// <summary>The hash over the trace hashes of all runs so far.</summary>
     private readonly XxHash3 _hash = new();
+
     private readonly ExcusedRuns _excused = new();
     private readonly RemarkTally _remarks = new();
     private SeedOutcome? _firstRun;
@@ -21,6 +24,8 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     private TimeSpan _virtualTime;
     private long _events;
     private long _runs;
+
+    /// <summary>Describes the first run that hit a bug in Ocf itself; empty if none did.</summary>
     private string _firstBug = "";
 
     public void Add(SeedOutcome run)
@@ -53,6 +58,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     {
         var ranAllSeeds = seeds.ToString() == scenario.Seeds.ToString();
         var claims = _claims.Values.Select(claim => claim.Finish(ranAllSeeds)).ToArray();
+        // These cannot be judged: a 'sometimes' claim that other seeds may satisfy, and a limit never measured.
         var verdicts = claims.Where(claim => !claim.IsUnseen).Select(claim => claim.Verdict)
             .Concat(limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict))
             .ToArray();
@@ -88,6 +94,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         ? only.TraceHash
         : Convert.ToHexStringLower(_hash.GetCurrentHash());
 
+    /// <summary>Compares the verdicts of the claims and limits with the outcome that the scenario expects.</summary>
     private (RunVerdict Verdict, string Note) Judge(IReadOnlyList<Verdict> verdicts, string difference)
     {
         if (_firstBug != "") return (RunVerdict.Bug, _firstBug);
@@ -109,6 +116,8 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         private readonly JudgementCounts _judgements = new();
         private Verdict _worst = Verdict.Held;
         private long _worstCount;
+
+        /// <summary>For a <c>sometimes</c> claim: whether it came true in at least one run.</summary>
         private bool _wasSatisfied;
 
         public void Add(ulong seed, ClaimOutcome outcome, int maxFailures, string repeatCommand)

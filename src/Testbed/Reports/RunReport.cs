@@ -117,6 +117,7 @@ internal sealed record ScenarioReport(
         if (Remarks.Count == 0 || Outcome != Outcome.Pass) return this;
         return this with
         {
+            // Raise the verdict to Failed, but keep a more severe one.
             Verdict = Verdict > RunVerdict.Failed ? Verdict : RunVerdict.Failed,
             RemarksFail = true,
             Repeat = $"{Repeat} {RunOutput.Strict}",
@@ -141,6 +142,7 @@ internal sealed record ClaimReport(
 {
     public const string Sometimes = "sometimes";
 
+    /// <summary>For an invariant: counts how the runs have judged it. Other claims have no counts.</summary>
     public JudgementCounts Judgements { get; init; } = new();
 
     /// <summary>Whether this is an invariant that passes although no run has judged it.</summary>

@@ -20,6 +20,7 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
         var builder = new ReportBuilder(scenario, ScenarioReport.Simulated, seeds, command);
         var metrics = new MetricTable(scenario.Testbed);
         var groups = new FailureGroups();
+        // The progress callback reads this count from any thread.
         var failed = 0L;
         ulong? firstFailed = null;
         var sweep = SeedSweep.Run(
@@ -33,7 +34,9 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
                 if (run.Verdict == Verdict.Failed) firstFailed ??= run.Seed;
                 if (CollectsMetrics || KeepsGoing) metrics.Add(run.Seed, run.Metrics);
                 groups.Add(run);
-                if (scenario.Outcome != Outcome.Pass || FailureGroups.Headline(run) is not { } line) return;
+                // Show a failure at once, unless the scenario is not expected to pass.
+                if (scenario.Outcome != Outcome.Pass) return;
+                if (FailureGroups.Headline(run) is not { } line) return;
                 Interlocked.Increment(ref failed);
                 progress.NoteFailure($"{scenario.Name}, {line}");
             },
@@ -42,6 +45,7 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
         var difference = sweep.First is { } first ? CheckDeterminism(scenario, first) : "";
         var report = builder.Finish(clock.Elapsed, sweep.Limits, difference);
         var shownSeed = ChooseShownSeed(sweep, firstFailed);
+        // The builder has kept the timeline of only one run. If another seed is to be shown, that seed is run again.
         report = report with
         {
             ShownSeed = shownSeed,

@@ -27,6 +27,7 @@ internal static class ClaimBands
 
         foreach (var invariant in run.Result.Promises)
         {
+            // An invariant is pending if the run ended while it was still waiting for something.
             if (invariant.Pending is { } pending)
                 yield return new BandRow(
                     "claims", "claim", invariant.Promise.Id, [UndecidedBand((0, run.End), pending)]);
@@ -71,6 +72,7 @@ internal static class ClaimBands
     public static long EventAt(long time, TimelineRun run)
     {
         var events = run.Recording.Events;
+        // A binary search for the count of events up to that time. Numbers start at 1, so the count is the number.
         int low = 0, high = events.Count;
         while (low < high)
         {
@@ -90,6 +92,7 @@ internal static class ClaimBands
     {
         if (claim.Kind == ClaimKind.Eventually)
         {
+            // After is the index of the step whose executions trigger the claim.
             if (claim.After < 0) return [(0, Math.Min(run.End, claim.Within.Ticks))];
             return ExecutionsOf(claim.After, run)
                 .Select(action => (action.From, Math.Min(run.End, action.From + claim.Within.Ticks)));
@@ -102,6 +105,7 @@ internal static class ClaimBands
             return start < end ? [(start, end)] : [];
         }
 
+        // The claim is checked either during each execution of a step, or between two edges.
         if (claim.Window.During >= 0)
             return ExecutionsOf(claim.Window.During, run)
                 .Select(action => (action.From, action.Until < 0 ? run.End : action.Until));

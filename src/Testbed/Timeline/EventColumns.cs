@@ -11,6 +11,10 @@ namespace Ocf.TestbedCli;
 /// events, only every Nth heartbeat is kept, and the effects of an omitted event are attributed to its cause. If that
 /// is not enough, the beginning of the run is omitted too.
 /// </summary>
+/// <remarks>
+/// An event is identified in three ways. Its index counts from 0 in the recording, and its number is that index plus
+/// one. Its position counts from 1 among the events that the page keeps. A number or position of 0 means "no event".
+/// </remarks>
 internal sealed class EventColumns
 {
     /// <summary>The number of events that a browser loads in a second and draws smoothly.</summary>
@@ -39,6 +43,7 @@ internal sealed class EventColumns
         var events = run.Recording.Events;
         _positions = new int[events.Count + 1];
         _firstStep = new int[events.Count + 1];
+        // Go backwards, so that the first step of each event is written last and remains.
         for (var i = run.Recording.Steps.Count; i > 0; i--) _firstStep[run.Recording.Steps[i - 1].Number] = i;
         var heartbeats = events.Count(recorded => IsHeartbeat(recorded.Content));
         var others = events.Count - heartbeats;
@@ -132,7 +137,7 @@ internal sealed class EventColumns
     private void WriteLost(Utf8JsonWriter json)
     {
         LostPacket[] lost =
-            [.. _run.Recording.Lost.Where((packet, at) => at % KeepEvery == 0 || !IsHeartbeat(packet.Message))];
+            [.. _run.Recording.Lost.Where((packet, index) => index % KeepEvery == 0 || !IsHeartbeat(packet.Message))];
         json.WriteStartObject("lost");
         WriteColumn(json, "e", lost.Select(packet => (long)_positions[packet.Number]));
         WriteColumn(json, "t", lost.Select((packet, index) => packet.Time - (index == 0 ? 0 : lost[index - 1].Time)));
@@ -158,6 +163,7 @@ internal sealed class EventColumns
         _keptIndexes.Select((at, index) =>
             valueOf(EventAt(at)) - (index == 0 ? 0 : valueOf(EventAt(_keptIndexes[index - 1]))));
 
+    /// <summary>Returns how long a message took since its cause, the event that sent it; 0 for other events.</summary>
     private long FlightTicks(RecordedEvent recorded)
     {
         if (recorded.Kind != RecordedKind.Message || recorded.Cause == 0) return 0;
@@ -174,12 +180,16 @@ internal sealed class EventColumns
     /// </summary>
     private int HandlersOf(int at)
     {
-        if (_firstStep[at + 1] == 0 || IsHeartbeat(EventAt(at).Content)) return 0;
+        var eventNumber = at + 1;
+        if (_firstStep[eventNumber] == 0 || IsHeartbeat(EventAt(at).Content)) return 0;
         var steps = _run.Recording.Steps;
         var text = new StringBuilder();
-        for (var i = _firstStep[at + 1] - 1; i < steps.Count && steps[i].Number == at + 1; i++)
-            text.Append(text.Length == 0 ? "" : ", ").Append(steps[i].Component).Append(' ')
-                .Append(PageWords.GetName(steps[i].Happened));
+        for (var i = _firstStep[eventNumber] - 1; i < steps.Count && steps[i].Number == eventNumber; i++)
+        {
+            if (text.Length > 0) text.Append(", ");
+            text.Append(steps[i].Component).Append(' ').Append(PageWords.GetName(steps[i].Happened));
+        }
+
         return _handlers.GetOrAdd(text.ToString()) + 1;
     }
 

@@ -28,7 +28,11 @@ internal sealed class NodeSnapshot(NodeId self, int nodeCount)
         ThinksQuorate && other.ThinksQuorate
         && View is { } view && other.View is { } otherView && !view.Nodes.Overlaps(otherView.Nodes);
 
-    /// <summary>Returns the style and the label of the node's band.</summary>
+    /// <summary>
+    /// Returns the style and the label of the node's band, the coloured stretch in its row of the timeline. The style
+    /// "powerless" means that the node has no quorum, and not that it is switched off.
+    /// </summary>
+    /// <param name="isSplit">Whether the node is in a split brain with another.</param>
     public (string Style, string Text) Describe(bool isSplit)
     {
         if (!HasPower) return WasFenced ? ("fenced", "off (fenced)") : ("off", "off");

@@ -17,6 +17,7 @@ internal static class PowerBands
         var rows = new List<List<Band>>();
         foreach (var band in BuildCommandBands(run))
         {
+            // Use the first row whose last band has ended, so that concurrent commands do not overlap.
             var row = rows.Find(candidate => candidate[^1].Until <= band.From);
             if (row is null) rows.Add([band]);
             else row.Add(band);
@@ -37,12 +38,14 @@ internal static class PowerBands
                     later.Kind == FencingKind.Answered && later.By == request.By && later.Target == request.Target);
             var requester = run.Scenario.Cluster.NameOf(request.By);
             var target = run.Scenario.Cluster.NameOf(request.Target);
+            // The number of the request's event, to which the band links; 0 if the timeline has no such event.
             var keyEvent = run.Result.Story.FirstOrDefault(
                 change => change.Time == request.Time && change.Node == request.By && change.What is FenceAsked);
             var number = keyEvent?.Number ?? 0;
             var requesterOff = run.Result.Story.FirstOrDefault(
                 change => change.Node == request.By && change.Time >= request.Time
                     && change.What is PowerChanged { IsOn: false });
+            // If the requester lost its power before any reply came, the band ends there.
             if (requesterOff is not null && (reply is null || reply.Time > requesterOff.Time))
             {
                 yield return new Band(request.Time, requesterOff.Time, "order-open",
@@ -59,6 +62,7 @@ internal static class PowerBands
     private static (string Style, string Answer) DescribeReply(FencingEntry? reply, TimelineRun run)
     {
         if (reply is null) return ("order-open", "no answer");
+        // A device that reports "off" while the target still has power has lied.
         if (reply.Outcome == PowerOutcome.Off)
             return HasPower(reply.Target, reply.Time, run)
                 ? ("order-lie", "“off”, a LIE")

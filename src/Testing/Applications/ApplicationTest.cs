@@ -61,6 +61,7 @@ public sealed class ApplicationTest<TApplication>
     {
         var testAssemblyPath = typeof(TApplication).Assembly.Location;
         var folder = Path.GetDirectoryName(testAssemblyPath) ?? "";
+        // Prefer the deps.json of the test's assembly, and fall back on those of the current process.
         var candidates = (AppContext.GetData("APP_CONTEXT_DEPS_FILES") as string ?? "").Split(';')
             .Prepend(Path.ChangeExtension(testAssemblyPath, ".deps.json"));
         var depsFile = candidates.FirstOrDefault(file => File.Exists(RuntimeConfigOf(file)))

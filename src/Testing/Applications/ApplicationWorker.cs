@@ -117,13 +117,15 @@ internal static class ApplicationWorker
             },
         };
         var text = File.ReadAllText(inputFile);
-        // Coyote starts timers of its own, so one ordinary run checks the determinism first.
+        // Coyote, the engine of the search, starts system timers of its own, so the pool cannot check for the
+        // application's during the search. One ordinary run therefore checks the determinism first.
         var scenario = test.Read(text);
         var first = ScenarioRunner.Run(scenario, scenario.Seeds.All().First());
         EnsureFinished(application, scenario, first);
         // Called only for its determinism check, which always repeats the first run of a report.
         AddRunToReport(new WorkerReport(), scenario, first);
         pool.AllowsRealTimers = true;
+        // The search blocks its thread, so it must stay off the pool's only worker, which the application needs.
         var explored = ThreadPerTaskScheduler.Run(() => test.Explore(text));
         return new WorkerReport { Runs = explored.Runs, IsExhausted = explored.IsExhausted };
     }
@@ -169,10 +171,12 @@ internal sealed record WorkerReport
     /// <summary>Whether the failure is a scenario or trace that cannot be used, and not a failed run.</summary>
     public bool IsBadInput { get; init; }
 
+    /// <summary>The seed of the run that failed; null if none did, or if the seed is unknown.</summary>
     public ulong? Seed { get; init; }
 
     public long Runs { get; init; }
 
+    /// <summary>Whether an exploration has tried all possible runs.</summary>
     public bool IsExhausted { get; init; }
 
     public TimeSpan VirtualTime { get; init; }

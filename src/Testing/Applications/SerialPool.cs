@@ -11,15 +11,26 @@ namespace Ocf.Testing;
 /// </summary>
 internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
 {
-    // The application fails if its thread is blocked at this many checks in a row, or is still running after this many.
+    /// <summary>The application fails if its thread is found blocked at this many checks in a row.</summary>
     private const int MaxBlockedChecks = 4;
+
+    /// <summary>The application fails if it is still handling one input after this many checks.</summary>
     private const int MaxBusyChecks = 60;
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly SemaphoreSlim _poolDrained = new(0);
+
+    /// <summary>The input that the worker has yet to run; null once the worker has begun it.</summary>
     private Action? _input;
+
+    /// <summary>The pool's only thread; null before the first input.</summary>
     private volatile Thread? _worker;
+
+    /// <summary>
+    /// Describes how the application has broken determinism, such as by a thread of its own; null if it has not. Any
+    /// thread may set it, and <see cref="Run"/> then throws.
+    /// </summary>
     private volatile string? _violation;
 
     /// <summary>
@@ -86,6 +97,9 @@ internal sealed class SerialPool : IThreadPoolWorkItem, IDisposable
         return false;
     }
 
+    /// <summary>
+    /// Runs on the worker. The first call runs the input, and each later call only checks whether the pool is empty.
+    /// </summary>
     void IThreadPoolWorkItem.Execute()
     {
         _worker = Thread.CurrentThread;

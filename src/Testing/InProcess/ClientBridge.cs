@@ -9,6 +9,11 @@ namespace Ocf.Testing;
 /// One connection between the real client library and a simulated node. Callers must hold the lock of the simulated
 /// world.
 /// </summary>
+/// <remarks>
+/// There are two ways to drive a bridge. A <see cref="TestCluster"/> runs in real time: a listening task calls
+/// <see cref="EnqueueRequest"/>, and the simulation calls <see cref="Exchange"/>. A deterministic application test has
+/// no such task, and polls with <see cref="ReadRequests"/> and <see cref="DeliverAnswers"/> instead.
+/// </remarks>
 /// <param name="world">The simulated world.</param>
 /// <param name="node">The node, whose daemon must be running.</param>
 /// <param name="owner">Identifies the client that has connected.</param>
@@ -37,7 +42,10 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
 
     public void OnClientDisconnected() => _isClientDisconnected = true;
 
-    /// <summary>Whether <see cref="DeliverAnswers"/> has something to do.</summary>
+    /// <summary>
+    /// Whether <see cref="DeliverAnswers"/> has something to do: an answer for which the client's buffer has room, or
+    /// the end of the connection once all answers are delivered.
+    /// </summary>
     public bool CanDeliver => _connection.HasAnswer ? NodeEnd.Peer.UnreadBytes < BufferBytes : _connection.HasEnded;
 
     /// <summary>
@@ -64,7 +72,8 @@ internal sealed class ClientBridge(World world, SimNode node, object owner)
     public bool DeliverAnswers()
     {
         WriteAnswers();
-        if (!_connection.HasEnded || _connection.HasAnswer) return true;
+        var isOpenOrHasAnswers = !_connection.HasEnded || _connection.HasAnswer;
+        if (isOpenOrHasAnswers) return true;
         Close();
         return false;
     }

@@ -25,6 +25,7 @@ public sealed class TestCluster : IDisposable
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan BootTime = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>For each client, the object that identifies its connections in <see cref="Disconnect"/>.</summary>
     private readonly ConditionalWeakTable<ICluster, object> _clients = [];
     private readonly ClusterConfiguration _configuration;
     private readonly LiveWorld _liveWorld;
@@ -87,6 +88,7 @@ public sealed class TestCluster : IDisposable
             throw new ArgumentException("a test cluster has no sockets: leave Socket null", nameof(options));
         var id = GetNodeId(node);
         var owner = new object();
+        // The socket name is never opened, because Dial replaces the way in which the client connects.
         var client = new Cluster((options ?? new ClusterOptions()) with { Socket = node })
         {
             Dial = (_, cancellation) => _liveWorld.ConnectAsync(id, owner, cancellation),
@@ -193,6 +195,7 @@ public sealed class TestCluster : IDisposable
     private static bool IsSettled(World world, SimNode node)
     {
         var members = world.Configuration.MemberNodes;
+        // A node that is down, paused or remote has no view to wait for, unless it is booting and will soon join.
         if (!node.IsHealthy || !members.Contains(node.Id)) return !node.IsBooting;
         if (world.Truth.Beliefs.ViewOf(node.Id) is not { } view) return false;
         // Compare view ids and not only members, because a node that resumes still has its old view.

@@ -20,7 +20,9 @@ internal enum OperatorNeed
 }
 
 /// <summary>An invariant that a sequence of faults has violated.</summary>
-/// <param name="IsSafety">Whether the violation makes the run unsafe. A fence loop counts as unsafe too.</param>
+/// <param name="IsSafety">
+/// Whether the violation makes the run unsafe. A fence loop (a node that is fenced again and again) counts as unsafe.
+/// </param>
 internal sealed record BrokenInvariant(string Invariant, bool IsSafety, string Explanation)
 {
     /// <summary>
@@ -61,25 +63,32 @@ internal sealed record SequenceOutcome
     /// <summary>The id of the service with the longest downtime; null if no service that recovered was down.</summary>
     public string? LongestDown { get; init; }
 
-    /// <summary>A sort key for outcomes, by which the worst comes last.</summary>
+    /// <summary>
+    /// A sort key for outcomes, by which the worst comes last. The elements are compared from left to right: an unsafe
+    /// run is worse than any safe one, and the downtime only breaks ties.
+    /// </summary>
     [JsonIgnore]
     public (bool IsUnsafe, bool IsBroken, bool IsUndecided, OperatorNeed, decimal) Severity =>
         (Broken.Any(each => each.IsSafety), Broken.Count > 0, Undecided is not null, Operator, DowntimeSeconds);
 }
 
-/// <summary>The results of all sequences that begin with the same two faults.</summary>
-/// <param name="Second">Null for the first fault alone.</param>
+/// <summary>
+/// One cell of a <see cref="FaultMatrix"/>: the results of all sequences that begin with the same two faults.
+/// </summary>
+/// <param name="First">The name of the first fault, which selects the row.</param>
+/// <param name="Second">The name of the second fault, which selects the column; null for the first fault alone.</param>
 internal sealed record MatrixCell(string First, string? Second)
 {
-    /// <summary>False if the search has ended before its last sequence.</summary>
+    /// <summary>Whether all sequences of this cell were run. False if the search ended early.</summary>
     public bool Exhausted { get; set; }
 
-    /// <summary>Zero if the second fault never has a target.</summary>
+    /// <summary>The number of sequences that were run. Zero if the second fault never has a target.</summary>
     public long Runs { get; set; }
 
     /// <summary>The number of points at which the search had several ways to continue.</summary>
     public long ChoicePoints { get; set; }
 
+    /// <summary>The number of runs that violated an invariant.</summary>
     public long FailedRuns { get; set; }
 
     /// <summary>The number of runs that needed an exemption.</summary>
@@ -88,7 +97,10 @@ internal sealed record MatrixCell(string First, string? Second)
     /// <summary>For each exemption, the number of runs that needed it.</summary>
     public SortedDictionary<string, long> Exemptions { get; set; } = new(StringComparer.Ordinal);
 
-    /// <summary>Null if the sequences that were not tried could still be unsafe.</summary>
+    /// <summary>
+    /// False if a run was unsafe, and true if all sequences were run and none was. Null if no run was unsafe so far,
+    /// but one of the sequences that were not tried could be.
+    /// </summary>
     public bool? Safe
     {
         get
@@ -104,6 +116,7 @@ internal sealed record MatrixCell(string First, string? Second)
     /// <summary>The longest downtime among the services that recovered by themselves.</summary>
     public decimal WorstDowntimeSeconds { get; set; }
 
+    /// <summary>The run with the highest <see cref="SequenceOutcome.Severity"/>; null before the first run.</summary>
     public SequenceOutcome? Worst { get; set; }
 
     public void Add(SequenceOutcome run)
@@ -125,9 +138,13 @@ internal sealed record MatrixFault(string Name, string Title, bool CanBeFirst, s
 
 /// <summary>What all scenarios of one rehearsal have in common.</summary>
 /// <param name="Limit">The limit of a run's simulated time.</param>
-/// <param name="Cluster">The parts <c>cluster</c> and <c>agents</c>, without passwords.</param>
+/// <param name="Cluster">The YAML sections <c>cluster</c> and <c>agents</c>, without passwords.</param>
+/// <param name="InitialSteps">The YAML lines of the steps that precede the faults in every scenario.</param>
 internal sealed record ScenarioFrame(string Limit, string Cluster, string InitialSteps)
 {
+    /// <summary>
+    /// Returns the text of a scenario file. <paramref name="comment"/> is put before its first line as it is.
+    /// </summary>
     public string Write(string name, string comment, ulong seed, IEnumerable<string> steps) => $"""
         {comment}ocf: 1
         name: {name}
@@ -148,7 +165,9 @@ internal sealed record ScenarioFrame(string Limit, string Cluster, string Initia
 }
 
 /// <summary>
-/// The result of an exhaustive rehearsal, or of one shard of it. All reports can be generated from its JSON form.
+/// The result of an exhaustive rehearsal, which tries every sequence of faults up to a given length. The matrix has a
+/// row for each first fault and a column for each second one. A search can be divided into shards, each of which yields
+/// a matrix with a part of the cells. All reports can be generated from the JSON form of this record.
 /// </summary>
 internal sealed record FaultMatrix
 {
@@ -165,7 +184,7 @@ internal sealed record FaultMatrix
 
     public required string Seeds { get; init; }
 
-    /// <summary>Null for the whole search.</summary>
+    /// <summary>The shard that this result covers; null for the whole search.</summary>
     public string? Shard { get; init; }
 
     public required decimal WallSeconds { get; init; }
@@ -175,6 +194,7 @@ internal sealed record FaultMatrix
 
     public bool Passed => Cells.All(each => each.FailedRuns == 0 && !ExceedsLimit(each));
 
+    /// <summary>Whether every sequence of the whole search was run. This is never true of a single shard.</summary>
     public bool Exhausted => Shard is null && Cells.All(each => each.Exhausted);
 
     public long Runs => Cells.Sum(each => each.Runs);
@@ -186,7 +206,7 @@ internal sealed record FaultMatrix
     /// <summary>Describes the cases that the search has treated as equivalent, and so has run only once.</summary>
     public required IReadOnlyList<string> AssumedEqual { get; init; }
 
-    /// <summary>What the figures rest on, and what was not rehearsed.</summary>
+    /// <summary>The assumptions behind the figures, and the cases that were not rehearsed.</summary>
     public required IReadOnlyList<string> Assumptions { get; init; }
 
     public required IReadOnlyList<MatrixFault> Faults { get; init; }

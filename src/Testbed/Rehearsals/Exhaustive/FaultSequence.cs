@@ -6,14 +6,29 @@ using Ocf.Sim;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Drives one run of an exhaustive rehearsal. It waits until the cluster has settled (is "calm") and injects the first
-/// fault. At each transition of the recovery, <c>choose</c> decides whether the next fault is injected now; at the
-/// latest it is injected when the cluster is calm again. After the last fault and another calm period, the faults are
-/// repaired, and then the operator commands are reverted. Every action is logged as a scenario step, so that the run
-/// can be replayed.
+/// Drives one run of an exhaustive rehearsal: it injects a sequence of faults, repairs them, and measures the outcome.
+/// Every action is logged as a scenario step, so that the run can be replayed.
 /// </summary>
-/// <param name="leadingFaults">The leading faults, which are fixed instead of chosen; null ends the sequence.</param>
-/// <param name="choose">The Coyote choice function: given n, it returns a number from 0 to n - 1.</param>
+/// <remarks>
+/// The cluster is "calm" when nothing has changed for long enough (<see cref="IsCalm"/>). A "transition" is a moment of
+/// the recovery, such as a new view or a fencing request (<see cref="TransitionDetector"/>). A run goes as follows:
+/// <list type="number">
+/// <item>When the cluster is calm for the first time, the first fault is injected.</item>
+/// <item>
+/// Right after a fault, and at each transition, <c>choose</c> decides whether the next fault is injected now. At the
+/// latest it is injected when the cluster is calm again. Each such decision is a "choice point" of the search.
+/// </item>
+/// <item>When the cluster is calm after the last fault, the faults are undone and the nodes are switched on.</item>
+/// <item>When it is calm again, the operator commands among the faults, such as a standby, are reverted.</item>
+/// <item>A service that is still down after that counts as needing a command.</item>
+/// </list>
+/// </remarks>
+/// <param name="leadingFaults">
+/// The first faults of the sequence, which are fixed instead of chosen. A null entry ends the sequence.
+/// </param>
+/// <param name="choose">
+/// The choice function of Coyote, the engine that enumerates the runs. Given n, it returns a number from 0 to n - 1.
+/// </param>
 internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingFaults, Func<int, int> choose)
 {
     /// <summary>
@@ -31,26 +46,51 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
 
     private readonly RunObserver _observer = new(space.Cluster.Services);
     private readonly TransitionDetector _transitions = new(space.IsFull);
+
+    /// <summary>The faults injected so far, each with the words that describe its moment in reports.</summary>
     private readonly List<(SearchedFault Fault, string When)> _injected = [];
+
     private readonly List<LoggedStep> _steps = [];
+
+    /// <summary>The services that were found down when the repair began, or after it had ended.</summary>
     private readonly HashSet<RehearsedService> _unrecovered = [];
+
+    /// <summary>The scenario step that runs this sequence; null until that step begins.</summary>
     private StepExecution? _run;
+
     private World? _world;
     private Action _onFinished = () => { };
+
+    /// <summary>The fault that is waiting for its moment; null once all faults have been injected.</summary>
     private SearchedFault? _nextFault;
+
+    /// <summary>The broken machines, which must stay off until the repair even if a device reboots them.</summary>
     private NodeSet _keptOff;
+
     private bool _isInjectionScheduled;
+
+    /// <summary>Whether a service was still down after all repairs.</summary>
     private bool _needsCommand;
+
     private int _repairAttempts;
+
+    /// <summary>When a machine, a resource or a view last changed, or this sequence last acted.</summary>
     private TimeSpan _lastChange;
+
+    /// <summary>
+    /// When a transition last occurred for the first time, or a phase began. Unlike <see cref="_lastChange"/>, it
+    /// stands still while the cluster only repeats itself.
+    /// </summary>
     private TimeSpan _lastNewTransition;
+
     private TimeSpan _lastPollTime;
 
     /// <summary>Called with the cluster's facts when the cluster is calm for the first time.</summary>
     public Action<IFacts>? OnFirstCalm { get; init; }
 
     /// <summary>
-    /// The number of choice points that this run met for the first time: those after its last nonzero choice.
+    /// The number of choice points that this run met for the first time. The search tries choice 0 first, so an earlier
+    /// run has already passed every point up to this run's last nonzero choice. Only the points after that are new.
     /// </summary>
     public int NewChoicePoints { get; private set; }
 
@@ -60,11 +100,13 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
 
     private World World => _world ?? throw new InvariantViolation("the run has not begun");
 
+    private bool HasRepairBegun => _repairAttempts > 0;
+
     /// <summary>
     /// Whether the only fault of the sequence is still in force. Each fault is tried once on its own, for longer than
     /// any timer runs.
     /// </summary>
-    private bool IsLastingFaultAlone => _repairAttempts == 0 && _nextFault is null && _injected.Count == 1;
+    private bool IsLastingFaultAlone => !HasRepairBegun && _nextFault is null && _injected.Count == 1;
 
     /// <summary>
     /// The services that should be up: all except those that an operator has disabled, and those that depend on them.
@@ -72,6 +114,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     private IEnumerable<RehearsedService> ExpectedServices => space.Cluster.RunningServices.Where(service =>
         !_injected.Exists(each => each.Fault.DisabledService is { } disabled && service.DependsOn(disabled)));
 
+    /// <summary>Runs the scenario with this sequence appended as its last step, and returns the outcome.</summary>
     /// <returns>Null if a fault found no target, because the run then equals a shorter sequence.</returns>
     public SequenceOutcome? Execute(ulong seed)
     {
@@ -86,11 +129,13 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         var run = ScenarioRunner.Run(
             scenario with { Steps = [.. scenario.Steps, step] }, seed,
             new RunOptions { StopAtFailure = false, Listener = Observe });
-        if (_nextFault is not null && run.Verdict != Verdict.Failed) return null;
-        if (_repairAttempts == 0) RecordUnrecoveredServices();
+        var hasUninjectedFault = _nextFault is not null;
+        if (hasUninjectedFault && run.Verdict != Verdict.Failed) return null;
+        if (!HasRepairBegun) RecordUnrecoveredServices();
         var downtimes =
             ExpectedServices.Except(_unrecovered).Select(service => (service, Time: Downtime(service))).ToList();
         var (longestDown, downtime) = downtimes.DefaultIfEmpty().MaxBy(each => each.Time);
+        // A "remedy" event means that the simulated operator has followed the advice of a node's status.
         var needsCommand = _needsCommand || run.Story.Any(each => each.What.Kind == "remedy");
         var needWithoutCommand = _unrecovered.Count > 0 ? OperatorNeed.Repair : OperatorNeed.None;
         return new SequenceOutcome
@@ -140,14 +185,15 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         AwaitCalm();
     }
 
+    /// <summary>Notes each change of the simulated world, and offers the next fault at a new transition.</summary>
     private void Observe(World world, Aspect changed)
     {
         _world = world;
         _observer.Observe(world, changed);
         if (_run is null) return;
         if ((changed & (Aspect.Machines | Aspect.Resources | Aspect.Views)) != 0) _lastChange = Stage.Now;
-        if ((changed & Aspect.Machines) != 0 && !_keptOff.Where(Stage.Facts.HasPower).IsEmpty)
-            Stage.Schedule(Tick, PowerOffRevivedNodes);
+        var hasRevivedNode = (changed & Aspect.Machines) != 0 && !_keptOff.Where(Stage.Facts.HasPower).IsEmpty;
+        if (hasRevivedNode) Stage.Schedule(Tick, PowerOffRevivedNodes);
         if (_transitions.Observe(world, Stage.Facts, changed) is not { } transition) return;
         _lastChange = _lastNewTransition = Stage.Now;
         if (_injected.Count > 0) OfferInjection($", when {transition}");
@@ -171,7 +217,10 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         Stage.Schedule(Tick, () => Inject(fault, when));
     }
 
-    /// <summary>Returns whether the fault has a target now. A lasting fault is not injected twice.</summary>
+    /// <summary>
+    /// Returns whether the fault has a target now. A lasting fault, which stays in force until the repair, is not
+    /// injected twice.
+    /// </summary>
     private bool CanInject(SearchedFault fault) => fault.IsApplicable(Stage.Facts)
         && (fault.LastingSteps.Count == 0 || !_injected.Exists(each => each.Fault == fault));
 
@@ -235,16 +284,20 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     {
         var now = Stage.Now;
         var waits = space.Waits;
-        if (_repairAttempts == 0 && IsUnsatisfied(ServicesTestbed.ServedDuringFaults)) return false;
+        // Before the repair, keep waiting while the cluster still owes a recovery in spite of the faults.
+        if (!HasRepairBegun && IsUnsatisfied(ServicesTestbed.ServedDuringFaults)) return false;
+        // Busy is the longest wait. After it, the cluster counts as calm whatever the checks below would say.
         if (now - _lastNewTransition >= waits.Busy) return true;
-        if (World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction)))
-            return false;
-        var expected = _repairAttempts > 0 ? ExpectedAfterRepair() : ExpectedServices;
+        var isAnyNodeBusy =
+            World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction));
+        if (isAnyNodeBusy) return false;
+        var expected = HasRepairBegun ? ExpectedAfterRepair() : ExpectedServices;
         var isPending = !expected.All(_observer.IsUp) || HasUnnoticedFailure();
         // Use the longest wait before concluding that a command is needed: a hung device call may outlast the repair.
         if (isPending && IsFullyRepaired()) return false;
         var wait = RequiredQuietTime(isPending);
-        if (_repairAttempts == 0) wait += _injected.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
+        // A fault may take some time to have any effect, so add the longest such latency.
+        if (!HasRepairBegun) wait += _injected.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
         var isQuiet = now - _lastChange >= wait;
         var isOnlyRepeating = now - _lastNewTransition >= wait + waits.Down;
         return now >= waits.Start && (isQuiet || isOnlyRepeating);
@@ -254,7 +307,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         space.Cluster.Cluster.Resources.Any(each => !World.Truth.Resource(each.Index).UnnoticedChangeOn.IsEmpty);
 
     private bool IsFullyRepaired() =>
-        _repairAttempts > 0 && _steps.TrueForAll(each => each.Undo is null) && AreAllNodesUp();
+        HasRepairBegun && _steps.TrueForAll(each => each.Undo is null) && AreAllNodesUp();
 
     private bool AreAllNodesUp() => Stage.Cluster.AllNodes.Where(Stage.Facts.IsUp) == Stage.Cluster.AllNodes;
 
@@ -268,8 +321,10 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         return isRecoveryPending || _observer.MayFenceLater ? waits.Down : waits.Up;
     }
 
+    /// <summary>Returns whether the invariant would demand more of the cluster if the run ended now.</summary>
     private bool IsUnsatisfied(Promise invariant) => Stage is SimStage stage && stage.HasUnmetDemands(invariant);
 
+    /// <summary>Returns the services that should be up. Disabled ones count once all steps are reverted.</summary>
     private IEnumerable<RehearsedService> ExpectedAfterRepair() =>
         _steps.Exists(each => each.Undo is not null) ? ExpectedServices : space.Cluster.RunningServices;
 
@@ -282,15 +337,20 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
         if (_nextFault is { } fault)
         {
             if (CanInject(fault)) Inject(fault, _injected.Count == 0 ? "" : ", when the cluster is calm");
+            // The fault has no target even in the calm cluster, so this sequence cannot happen.
             else Stage.Stop();
             return true;
         }
 
-        // A repair would hide that the cluster could have recovered without it. So leave the faults, and let the
-        // invariant 'converges' (L1) judge.
-        if (_repairAttempts == 0 && !ExpectedServices.All(_observer.IsUp) && IsUnsatisfied(ResourcesTestbed.Converges))
-            return false;
-        if (_repairAttempts == 0) RecordUnrecoveredServices();
+        if (!HasRepairBegun)
+        {
+            // If a service is down although the cluster should have recovered it, a repair would hide that defect. So
+            // end with the faults in force, and let the invariant 'converges' (L1) report it.
+            var isServiceDown = !ExpectedServices.All(_observer.IsUp);
+            if (isServiceDown && IsUnsatisfied(ResourcesTestbed.Converges)) return false;
+            RecordUnrecoveredServices();
+        }
+
         if (TryRepair()) return true;
         _needsCommand = !space.Cluster.RunningServices.All(_observer.IsUp);
         if (_needsCommand) RecordUnrecoveredServices();

@@ -4,8 +4,8 @@ using Ocf.Cli;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Prepares a <see cref="FaultMatrix"/> for the text and HTML reports: it numbers the faults, and describes each cell
-/// in words.
+/// Prepares a <see cref="FaultMatrix"/> for the text and HTML reports: it numbers the faults from 1, and describes each
+/// cell in words. A cell holds the results of all runs that begin with the same first (row) and second (column) fault.
 /// </summary>
 internal sealed class MatrixReport(FaultMatrix matrix)
 {
@@ -29,7 +29,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
 
     public FaultMatrix Matrix => matrix;
 
-    /// <summary>The second faults; null stands for none.</summary>
+    /// <summary>The second fault of each column. The first column is null, for the first fault alone.</summary>
     public IReadOnlyList<MatrixFault?> Columns { get; } = [null, .. matrix.Depth > 1 ? matrix.Faults : []];
 
     public string SizeText =>
@@ -39,11 +39,15 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     /// <summary>Each cell with its worst run, sorted with the worst first.</summary>
     public IEnumerable<(MatrixCell Cell, SequenceOutcome Worst)> Ranked =>
         from cell in matrix.Cells
+        // A cell without runs has no worst run, and is left out.
         from worst in new[] { cell.Worst }.OfType<SequenceOutcome>()
         orderby worst.Severity descending
         select (cell, worst);
 
-    /// <summary>For each invariant that fails, its cell with the fewest faults and the number of cells.</summary>
+    /// <summary>
+    /// One entry for each violated invariant and cause, safety violations first. Its text counts the cells that have
+    /// the violation, and its cell is the simplest example: the one whose worst run has the fewest faults.
+    /// </summary>
     public IEnumerable<(MatrixCell Cell, string Text)> Failures =>
         from each in Ranked
         from broken in each.Worst.Broken
@@ -119,7 +123,8 @@ internal sealed class MatrixReport(FaultMatrix matrix)
                 .GroupBy(each => each.Key, each => each.Value)
                 .OrderByDescending(each => each.Sum())
                 .Select(each => $"{each.Key} in {HumanFormat.Number(each.Sum())}");
-            if (new ExcusedRuns(matrix.Runs, matrix.ExcusedRuns) is { Excused: > 0, Line: { } line })
+            var excusedRuns = new ExcusedRuns(matrix.Runs, matrix.ExcusedRuns);
+            if (excusedRuns is { Excused: > 0, Line: { } line })
                 yield return $"{line}: {string.Join(", ", exemptions)}";
 
             string Count(string style) => HumanFormat.Number(cellsByStyle[style].Count());
@@ -132,7 +137,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
 
     public static string DescribeFaults(SequenceOutcome run) => string.Join("; then ", run.Faults);
 
-    /// <summary>Null if the fault has no row, or the cell is in another shard.</summary>
+    /// <summary>Returns a cell; null if the first fault has no row, or the cell is in another shard.</summary>
     public MatrixCell? CellOf(MatrixFault first, MatrixFault? second) =>
         _cells.GetValueOrDefault((first.Name, second?.Name));
 
@@ -153,6 +158,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
     /// <summary>Returns the character and the CSS class of a cell, as listed in <see cref="Legend"/>.</summary>
     public static (char Sign, string Style) SignOf(MatrixCell? cell) => cell switch
     {
+        // The cell is missing, or its second fault never had a target.
         null or { Exhausted: true, Runs: 0 } => (' ', "absent"),
         { Safe: false } => ('X', "unsafe"),
         { FailedRuns: > 0 } => ('!', "broken"),
@@ -161,6 +167,7 @@ internal sealed class MatrixReport(FaultMatrix matrix)
         { Operator: OperatorNeed.Repair } => ('r', "repair"),
         { WorstDowntimeSeconds: 0 } => ('.', "none"),
         { WorstDowntimeSeconds: > 90 } => ('+', "long"),
+        // The digits 1 to 9 give the downtime in tens of seconds, rounded up.
         _ => ((char)('0' + Math.Ceiling(cell.WorstDowntimeSeconds / 10)), "time"),
     };
 
@@ -190,6 +197,10 @@ internal sealed class MatrixReport(FaultMatrix matrix)
         JsonSerializer.Serialize(json, matrix, MatrixJson.Default.FaultMatrix);
     }
 
+    /// <summary>
+    /// Returns whether the fault alone keeps a service down until a repair or a command. A fault without a row of its
+    /// own is judged by the row of its symmetric twin.
+    /// </summary>
     private bool IsFatalAlone(MatrixFault fault) =>
         _cells.GetValueOrDefault((fault.SameAs ?? fault.Name, null)) is { Operator: not OperatorNeed.None };
 }

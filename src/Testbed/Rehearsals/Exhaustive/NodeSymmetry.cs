@@ -5,17 +5,21 @@ using Ocf.Scenarios;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Finds first faults that are symmetric to another one and so need no row of their own. Identically configured nodes
-/// are not interchangeable in general, because their order breaks ties: it decides the next coordinator and the
-/// placement of resources. But if one of two adjacent nodes in that order stays out of the cluster, the remaining nodes
-/// have the same order whichever of the two it is.
+/// Finds first faults that are symmetric to another one, so that the exhaustive rehearsal need not run both.
 /// </summary>
+/// <remarks>
+/// Identically configured nodes are not interchangeable in general, because their order breaks ties: it decides the
+/// next coordinator and the placement of resources. But neighbours in that order are, if the fault keeps the node out
+/// of the cluster. With the nodes a, b, c and d, losing b leaves (a, c, d) and losing c leaves (a, b, d). These differ
+/// only in the name of the middle node.
+/// </remarks>
 internal sealed class NodeSymmetry(SearchSpace space)
 {
     private readonly string _clusterYaml = space.Frame.Cluster;
 
     /// <summary>
-    /// Encodes what a node does in the settled cluster. Adjacent nodes are symmetric only if this is equal too.
+    /// Encodes what a node does in the settled cluster: whether it is the coordinator, and one letter for each resource
+    /// (p for promoted, a for active, - for neither). Neighbours are symmetric only if this text is equal too.
     /// </summary>
     public static string RoleOf(NodeId node, IFacts facts)
     {
@@ -34,10 +38,13 @@ internal sealed class NodeSymmetry(SearchSpace space)
     public SearchedFault? FindSymmetricFault(SearchedFault fault, ILookup<NodeId, string> roles)
     {
         if (space.IsFull || fault.RemovedNode is not var (kind, node)) return null;
+        // The neighbour is the nearest earlier node that a fault of the same kind removes.
         var neighbourFault = space.Faults.LastOrDefault(
             each => each.RemovedNode is { } other && other.Kind == kind && other.Node.Index < node.Index);
         if (neighbourFault is not { RemovedNode.Node: var neighbour }) return null;
-        if (!roles[neighbour].SequenceEqual(roles[node]) || !AreInterchangeable(neighbour, node)) return null;
+        var hasSameRoles = roles[neighbour].SequenceEqual(roles[node]);
+        if (!hasSameRoles || !AreInterchangeable(neighbour, node)) return null;
+        // The neighbour's fault may itself be symmetric to an earlier one, and then has no row either.
         return FindSymmetricFault(neighbourFault, roles) ?? neighbourFault;
     }
 

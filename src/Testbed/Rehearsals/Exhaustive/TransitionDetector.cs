@@ -11,16 +11,24 @@ namespace Ocf.TestbedCli;
 /// link, would offer endlessly many.
 /// </summary>
 /// <param name="distinguishesNodes">
-/// If false, only the first node's vote or view counts. At that moment some nodes have made the step and others have
-/// not.
+/// If true, each node's vote or view is a transition of its own. If false, only that of the first node counts, which
+/// still gives a moment at which some nodes have made the step and others have not.
 /// </param>
 internal sealed class TransitionDetector(bool distinguishesNodes)
 {
     private static readonly Transition[] Watched =
         [Transition.View, Transition.Vote, Transition.Change, Transition.Detach];
 
+    /// <summary>
+    /// The transitions since the last fault. The subject tells those of one kind apart: it holds the bits of the view's
+    /// members, the index of a resource, or 0 if the kind needs no subject.
+    /// </summary>
     private readonly HashSet<(string Kind, NodeId? Node, long Subject)> _seen = [];
+
+    /// <summary>The nodes whose daemon was running when the machines last changed.</summary>
     private NodeSet _upNodes;
+
+    /// <summary>The index of the first entry of the fencing log that has not been read yet.</summary>
     private int _nextFencingEntry;
 
     /// <summary>Forgets the transitions seen so far, because a new fault starts a new recovery.</summary>
@@ -92,6 +100,7 @@ internal sealed class TransitionDetector(bool distinguishesNodes)
         return found;
     }
 
+    /// <summary>Records a transition, and returns whether it is new.</summary>
     private bool TryMarkSeen(string kind, NodeId? node, long subject) => _seen.Add((kind, node, subject));
 
     private static string Describe(Transition transition, string members)

@@ -18,6 +18,7 @@ internal sealed class Bans(ClusterConfiguration cluster)
     public NodeSet AllowedNodes(RehearsedService service)
     {
         List<RehearsedService> colocated = [service];
+        // A colocation by node attribute does not demand the same node, so it is left out.
         var mandatoryColocations =
             cluster.Colocations.Where(each => each is { Score: >= Score.Infinity, NodeAttribute: null });
         // The list grows during the loop, until it holds the transitive closure of the mandatory colocations.
@@ -25,18 +26,20 @@ internal sealed class Bans(ClusterConfiguration cluster)
             foreach (var colocation in mandatoryColocations.Where(each => colocated[i].Has(each.Dependent)))
                 colocated.AddRange(
                     [.. service.Dependencies.Where(each => IsPrimaryOf(each, colocation)).Except(colocated)]);
-        return colocated.Aggregate(
-            cluster.AllNodes,
-            (nodes, each) => nodes - AvoidedNodes(each, Score.MinusInfinity) - NotAdmittedNodes(each));
+        var allowed = cluster.AllNodes;
+        foreach (var each in colocated)
+            allowed = allowed - AvoidedNodes(each, Score.MinusInfinity) - NotAdmittedNodes(each);
+        return allowed;
 
-        // A ban on the promoted role does not restrict a resource that may run with any instance.
+        // Whether the colocation ties its dependent to the other service. The bans of a promotable service include
+        // those of its promoted role, so they pass on only if the dependent must run with the promoted instance.
         static bool IsPrimaryOf(RehearsedService other, ColocationConstraint colocation) =>
             other.Has(colocation.Primary) && (!other.NeedsPrimary || colocation.PrimaryRole == Role.Promoted);
     }
 
     /// <summary>
     /// Returns the nodes to which an <c>avoid</c> or a location constraint gives at most the given score, for every
-    /// replica of the service.
+    /// replica of the service. By default, that is any negative score.
     /// </summary>
     public NodeSet AvoidedNodes(RehearsedService service, int maxScore = -1)
     {
@@ -76,22 +79,25 @@ internal sealed class Bans(ClusterConfiguration cluster)
     }
 
     /// <summary>
-    /// Returns whether a score or a location may admit the group to the node. A rule on changing values may admit any.
+    /// Returns whether a score or a location may admit the group to the node. A location with a rule on changing values
+    /// (see <see cref="NodesOf"/>) may admit it to any node.
     /// </summary>
     private bool MayAdmit(ResourceGroup group, NodeId node) =>
         group.Scores[node.Index] > 0
         || LocationsOf(group).Any(each =>
             ScoreOf(each) >= 0 && (NodesOf(each).Contains(node) || !each.Rules.All(FixedFacts.Decide)));
 
+    /// <summary>Returns the score of a location's only rule, or else the score of the location itself.</summary>
     private static int ScoreOf(LocationConstraint location) =>
         location.Rules is [var rule] ? rule.Score : location.Score;
 
+    /// <summary>Returns the group's locations, except those that restrict only the unpromoted role.</summary>
     private IEnumerable<LocationConstraint> LocationsOf(ResourceGroup group) =>
         cluster.Locations.Where(each => each.Role != Role.Unpromoted && each.Resources.Any(group.Has));
 
     /// <summary>
-    /// Returns the nodes that a location applies to. A rule on changing values, such as connectivity, yields none,
-    /// because it is not a fixed ban.
+    /// Returns the nodes that a location always applies to. <see cref="FixedFacts.Decide"/> is true of a rule that
+    /// reads only a node's name or kind. Any other rule reads changing values, such as connectivity, and yields none.
     /// </summary>
     private NodeSet NodesOf(LocationConstraint location) => cluster.AllNodes.Where(
         node => location.Rules.All(FixedFacts.Decide) && FixedFacts.AppliesToNode(location, cluster.Nodes[node.Index]));

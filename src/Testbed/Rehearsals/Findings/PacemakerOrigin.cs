@@ -12,7 +12,8 @@ namespace Ocf.TestbedCli;
 
 /// <summary>
 /// Describes the Pacemaker cluster from which a rehearsed cluster was imported, and maps Ocf's nodes and resources back
-/// to the elements of its CIB.
+/// to the elements of its CIB, which is Pacemaker's XML configuration. If the input was a list of pcs or crmsh
+/// commands, the CIB was generated from them.
 /// </summary>
 internal sealed class PacemakerOrigin
 {
@@ -21,6 +22,8 @@ internal sealed class PacemakerOrigin
     public const string OmittedCommandReason = "the import has left out a command that may change the configuration";
 
     private readonly CibFile _cib;
+
+    /// <summary>The configuration's elements, by the line of the input file that they come from.</summary>
     private readonly ILookup<int, XElement> _elementsByLine;
 
     public PacemakerOrigin(CibFile cib, (string Path, string Text)? corosync, ImportedCluster imported)
@@ -36,8 +39,10 @@ internal sealed class PacemakerOrigin
         UsesCrm = cib.Dialect == CibDialect.Crm || (IsXml && Files.Configuration.Descendants().Any(SuggestsCrm));
     }
 
+    /// <summary>The CIB as XML, and <c>corosync.conf</c> if it was given.</summary>
     public ClusterFiles Files { get; }
 
+    /// <summary>The same CIB, parsed for the scheduler that applies Pacemaker's placement rules.</summary>
     public SchedulerInput Input { get; }
 
     public ImportedCluster Imported { get; }
@@ -62,12 +67,16 @@ internal sealed class PacemakerOrigin
             ? CibValue.ParseTimeout(Option("stonith-watchdog-timeout"))
             : null;
 
-    /// <summary>Whether the import has made the element up.</summary>
+    /// <summary>Whether the element was missing from the input, so that the import had to guess it.</summary>
     public bool IsGuess(XElement element) => _cib.IsGuess(((IXmlLineInfo)element).LineNumber);
 
+    /// <summary>Returns the value of a cluster property; empty if it is not set.</summary>
     public string Option(string name) => Files.FindOption(name) is { } pair ? GetAttribute(pair, "value") : "";
 
-    /// <summary>Returns the name that a node has in the Pacemaker cluster.</summary>
+    /// <summary>
+    /// Returns the name that a node has in the Pacemaker cluster. <c>Imported.Names</c> maps Pacemaker's names to
+    /// Ocf's, so it is searched backwards. A node without an entry has the same name in both.
+    /// </summary>
     public string NameOf(NodeId node) => Imported.Names.Where(each => each.Value == Cluster.NameOf(node))
         .Select(each => each.Key).FirstOrDefault(Cluster.NameOf(node));
 
@@ -82,7 +91,10 @@ internal sealed class PacemakerOrigin
             ?? Files.Primitives.FirstOrDefault(each => Imported.Names.GetValueOrDefault(IdOf(each)) == id);
     }
 
-    /// <summary>The outermost resource of a service, and all resources in it.</summary>
+    /// <summary>
+    /// Returns the outermost resource of a service (such as its clone or group), followed by all resources in it. Empty
+    /// if the CIB has no such service.
+    /// </summary>
     public XElement[] PartsOf(string service)
     {
         var element = Files.Find(service)
@@ -91,7 +103,7 @@ internal sealed class PacemakerOrigin
         return outermost?.DescendantsAndSelf().Where(IsResource).ToArray() ?? [];
     }
 
-    /// <summary>The locations that keep a service off some nodes by their names.</summary>
+    /// <summary>Returns the locations that keep a service off fixed nodes, each with those nodes.</summary>
     public IEnumerable<(LocationConstraint Ban, NodeSet Nodes)> BansOf(string service)
     {
         var ids = PartsOf(service).Select(IdOf).ToList();
@@ -117,15 +129,19 @@ internal sealed class PacemakerOrigin
     }
 
     /// <summary>
-    /// Returns the import's first remark with the given impact on a line that has a matching element.
+    /// Returns the import's first remark with the given impact on a line that has a matching element; null if there is
+    /// none. Inherited remarks are skipped: they name a weakness that the CIB already has, and not a change.
     /// </summary>
     public ImportRemark? FindRemark(ImportImpact impact, Func<XElement, bool> matches)
     {
         return Imported.Remarks.FirstOrDefault(each =>
-            each.Impact == impact && !each.IsInherited && each.File == _cib.Path
-            && _elementsByLine[each.Line].Any(matches) && !_elementsByLine[each.Line].Any(IsHiddenPassword));
+        {
+            if (each.Impact != impact || each.IsInherited || each.File != _cib.Path) return false;
+            var elementsOnLine = _elementsByLine[each.Line];
+            return elementsOnLine.Any(matches) && !elementsOnLine.Any(IsHiddenPassword);
+        });
 
-        // A hidden password gets a remark, and changes nothing in a simulation.
+        // The import remarks on a password that is masked or stored outside the CIB, but a simulation needs none.
         static bool IsHiddenPassword(XElement pair) => GetAttribute(pair, "value") is "******" or "lrm://";
     }
 
@@ -176,8 +192,13 @@ internal sealed class PacemakerOrigin
         || GetAttribute(element, "provider") == "suse"
         || GetAttribute(element, "type").StartsWith("external/", StringComparison.Ordinal);
 
+    /// <summary>Returns whether the element is a resource. Operations and attribute sets are not found by id.</summary>
     private bool IsResource(XElement element) => Files.Find(IdOf(element)) == element;
 
+    /// <summary>
+    /// Returns whether the location gives the node a negative score, directly or by a fixed rule.
+    /// <see cref="FixedFacts.Decide"/> is true of a rule that reads only a node's name or kind.
+    /// </summary>
     private bool IsBanOn(LocationConstraint location, NodeId node)
     {
         if (location.Rules.Count == 0)

@@ -5,7 +5,9 @@ using static Ocf.Pacemaker.ClusterFiles;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>Writes changes of a CIB as commands of pcs(8) or crm(8), to be pasted into a shell.</summary>
+/// <summary>
+/// Writes changes of a CIB (Pacemaker's configuration) as commands of pcs(8) or crm(8), to be pasted into a shell.
+/// </summary>
 internal sealed class PacemakerScript(PacemakerOrigin origin)
 {
     private readonly List<string> _lines = [];
@@ -54,19 +56,20 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
     public void ClearBans(string resource) => Add($"pcs resource clear {resource}", $"crm resource clear {resource}");
 
     /// <summary>
-    /// Makes a monitor check the serving role at the given interval, adjusted so that no two monitors of the resource
-    /// share one.
+    /// Makes a monitor check the primitive at the given interval, in the role in which it serves clients. An existing
+    /// monitor of that role is changed, or only enabled if it is disabled. Otherwise a new one is added.
     /// </summary>
     public void SetMonitor(XElement primitive, TimeSpan interval)
     {
         var servingMonitor = origin.ServingMonitorsOf(primitive).MinBy(IntervalOf);
+        // Pacemaker identifies an operation by its name and interval, so no two monitors may share an interval.
         while (origin.MonitorsOf(primitive).Any(each => each != servingMonitor && IntervalOf(each) == interval))
             interval += TimeSpan.FromSeconds(1);
         if (servingMonitor is not null)
         {
             var isDisabled = CibValue.ParseBoolean(GetAttribute(servingMonitor, "enabled")) == false;
-            UpdateOperation(primitive, servingMonitor, isDisabled ? "enabled" : "interval",
-                isDisabled ? "true" : Seconds(interval));
+            if (isDisabled) UpdateOperation(primitive, servingMonitor, "enabled", "true");
+            else UpdateOperation(primitive, servingMonitor, "interval", Seconds(interval));
             return;
         }
 
@@ -101,11 +104,13 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
         var settings = attributes.Concat(pairs)
             .Where(each => each.Name is not ("id" or "name") && each.Name != name)
             .Select(each => $"{each.Name}={MaskSecret(each.Name, each.Value)}").Prepend($"{name}={value}");
+        // False if the operation is defined elsewhere, such as in a template, or does not exist yet.
         var isOnPrimitive = sameAction.Contains(operation);
         if (origin.UsesCrm)
         {
-            // The path of 'set' cannot escape a dot, and selects one of several operations only if it has crmsh's own
-            // id.
+            // 'crm configure set' addresses the operation by a path with dots, so the resource's id must have none. If
+            // several operations share the action, the path finds one only by the id that crmsh would generate for it
+            // (RESOURCE-ACTION-INTERVAL). In all other cases the administrator has to edit the resource.
             var path = sameAction.Count > 1 ? $"{id}.{action}.{GetAttribute(operation, "interval")}" : $"{id}.{action}";
             var isSelectable = sameAction.Count == 1 || !origin.IsXml || IdOf(operation) == path.Replace('.', '-');
             if (isOnPrimitive && !id.Contains('.') && isSelectable) Add($"crm configure set {path}.{name} {value}");
@@ -114,12 +119,14 @@ internal sealed class PacemakerScript(PacemakerOrigin origin)
         else if (isOnPrimitive && sameAction.Count == 1) Add($"pcs resource update {id} op {action} {settings}");
         else
         {
+            // 'pcs resource update' cannot address this operation. Remove it if the primitive has it, and add it anew.
             var oldAttributes = operation.Attributes().Where(each => $"{each.Name}" is not ("id" or "name"));
             if (isOnPrimitive) Add(
                 $"pcs resource op remove {id} {action} {oldAttributes.Select(each => $"{each.Name}={each.Value}")}");
-            if (sameAction.Exists(
-                each => each != operation && GetAttribute(each, "role") == GetAttribute(operation, "role")))
-                Add($"pcs resource op add {id} {action} {settings} --force");
+            // pcs accepts a second operation with the same action and role only with --force.
+            var hasOtherWithSameRole = sameAction.Exists(
+                each => each != operation && GetAttribute(each, "role") == GetAttribute(operation, "role"));
+            if (hasOtherWithSameRole) Add($"pcs resource op add {id} {action} {settings} --force");
             else Add($"pcs resource op add {id} {action} {settings}");
         }
     }

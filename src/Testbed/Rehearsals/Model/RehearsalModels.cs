@@ -10,12 +10,17 @@ namespace Ocf.TestbedCli;
 /// <summary>Where a time comes from, the most reliable first.</summary>
 internal enum TimeBasis
 {
+    /// <summary>Measured in the user's own cluster.</summary>
     Measured,
+
+    /// <summary>Measured in Ocf's lab, and shipped with Ocf.</summary>
     Lab,
+
     Guessed,
 }
 
 /// <summary>The durations of agents and fence devices that the administrator has measured.</summary>
+/// <param name="History">The durations of past actions that the CIB of an imported cluster has recorded.</param>
 internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IReadOnlyList<RecordedAction> History)
 {
     /// <summary>Whether the import had to estimate SBD's wait, which is stored on the SBD disk.</summary>
@@ -28,10 +33,15 @@ internal sealed record KnownTimes(AgentModels Agents, DeviceModels Devices, IRea
     public bool DisablesPairLead { get; init; }
 }
 
-/// <summary>The times of one resource agent or fence agent.</summary>
+/// <summary>The times of one resource agent or fence agent, as the report lists them.</summary>
+/// <param name="Subject">The agent's name, or a resource's id if the CIB has recorded times for it.</param>
+/// <param name="Times">The durations in words, such as "start 5 to 15 s, stop 2 s".</param>
 internal sealed record TimeSource(string Subject, TimeBasis Basis, string Times);
 
-/// <summary>Chooses a model for each agent of a cluster, and records where its times come from.</summary>
+/// <summary>
+/// Chooses a model for each agent of a cluster, and records where its times come from. A model tells the simulator how
+/// long the actions of a resource agent or fence agent take.
+/// </summary>
 internal sealed class RehearsalModels
 {
     /// <summary>Orders of magnitude in seconds, for agents that take far longer than a script.</summary>
@@ -51,6 +61,8 @@ internal sealed class RehearsalModels
     private readonly RuleAttributes _attributes;
     private readonly AgentModels _agents = new();
     private readonly DeviceModels _devices = new();
+
+    /// <summary>The source of each model's times, by the agent name that <see cref="Text"/> uses.</summary>
     private readonly SortedDictionary<string, TimeSource> _sources = new(StringComparer.Ordinal);
 
     /// <param name="useGuesses">False leaves unknown agents quick and without attributes.</param>
@@ -62,6 +74,8 @@ internal sealed class RehearsalModels
         var timed =
             SimulatedCluster.MapGroups(
                 cluster, group => group with { Members = [.. group.Members.Select(AssignModel)] });
+        // Devices with the same agent share a model, which must fit the shortest of their timeouts. Watchdogs, poison
+        // pills and kdump devices get none, but an estimated wait of a poison pill is listed as a guess.
         foreach (var device in cluster.Fencing.OrderBy(each => each.Timeout).DistinctBy(each => each.Agent))
             if (device is { IsWatchdog: false, IsKdump: false })
                 AssignModel(device);
@@ -86,8 +100,9 @@ internal sealed class RehearsalModels
         agents.Select(agent => _sources.GetValueOrDefault(agent)).OfType<TimeSource>().Distinct();
 
     /// <summary>
-    /// Chooses a resource's timing model. A resource that needs its own model gets a unique agent name, except for a
-    /// database, whose agent name has a meaning.
+    /// Chooses a resource's timing model, and returns the resource with the agent name under which the model is stored.
+    /// Models are looked up by agent name, so a resource that needs its own model gets the name AGENT@ID. A database
+    /// keeps its agent name, because that name has a meaning.
     /// </summary>
     private Resource AssignModel(Resource resource)
     {
@@ -113,8 +128,9 @@ internal sealed class RehearsalModels
             $"{ActionName(action)} "
             + $"{Describe(model.Of(action))}{(history.Contains(ActionName(action)) ? " as in the CIB" : "")}");
         var source = new TimeSource(history.Count > 0 ? resource.Id : resource.Agent, basis, string.Join(", ", times));
-        var needsOwnModel = history.Count > 0 || model.Attributes.Count > 0
-            || _sources.GetValueOrDefault(resource.Agent, source) != source;
+        var differsFromSharedModel = _sources.TryGetValue(resource.Agent, out var sharedSource)
+            && sharedSource != source;
+        var needsOwnModel = history.Count > 0 || model.Attributes.Count > 0 || differsFromSharedModel;
         var name = needsOwnModel && !resource.IsDatabase ? $"{resource.Agent}@{resource.Id}" : resource.Agent;
         _agents.Set(name, model);
         _sources[name] = source;
@@ -158,19 +174,25 @@ internal sealed class RehearsalModels
         return device.IsHostManager() || device.IsManagementBoard() ? ManagedSeconds : DefaultSeconds;
     }
 
-    private AgentModel GuessAgentModel(Resource resource) =>
-        _useGuesses && Array.Find(SlowAgents, each => each.Types.Contains(resource.AgentType)) is { Start: > 0 } guess
-            ? AgentModel.Usual with
-            {
-                Start = GuessDuration(guess.Start, resource.StartTimeout),
-                Stop = GuessDuration(guess.Stop, resource.StopTimeout),
-                Promote = resource.IsPromotable ? GuessDuration(guess.Promote, resource.StartTimeout) : null,
-                Demote = resource.IsPromotable ? AgentModel.Usual.Stop : null,
-            }
-            : AgentModel.Usual;
+    private AgentModel GuessAgentModel(Resource resource)
+    {
+        if (!_useGuesses) return AgentModel.Usual;
+        var guess = Array.Find(SlowAgents, each => each.Types.Contains(resource.AgentType));
+        // Without a match, Find returns an entry of zeros.
+        var isSlowAgent = guess.Start > 0;
+        if (!isSlowAgent) return AgentModel.Usual;
+        return AgentModel.Usual with
+        {
+            Start = GuessDuration(guess.Start, resource.StartTimeout),
+            Stop = GuessDuration(guess.Stop, resource.StopTimeout),
+            Promote = resource.IsPromotable ? GuessDuration(guess.Promote, resource.StartTimeout) : null,
+            Demote = resource.IsPromotable ? AgentModel.Usual.Stop : null,
+        };
+    }
 
     /// <summary>
-    /// Returns a guessed duration. It stays below the timeout, or the guess alone would make the action fail.
+    /// Returns a guessed duration, between half of <paramref name="seconds"/> and all of it. It is capped at 80 % of
+    /// the timeout, or the guess alone would make the action fail.
     /// </summary>
     private static SpanDistribution GuessDuration(int seconds, TimeSpan timeout)
     {
@@ -183,7 +205,9 @@ internal sealed class RehearsalModels
 
     private static string ActionName(AgentAction action) => action.ToString().ToLowerInvariant();
 
-    /// <summary>Formats a duration, or a range such as "5 to 15 s", whose lower end has no unit.</summary>
+    /// <summary>
+    /// Formats a duration, or a range such as "5 to 15 s". The last two characters of the lower end, its unit, are cut.
+    /// </summary>
     private static string Describe(SpanDistribution span) =>
         span.Kind == DistributionKind.Uniform && span.First != span.Second
             ? $"{HumanFormat.ExactDuration(span.First)[..^2]} to {HumanFormat.ExactDuration(span.Second)}"

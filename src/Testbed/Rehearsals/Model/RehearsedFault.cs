@@ -25,7 +25,9 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// </summary>
     public const int MaxFailedDevices = 8;
 
-    /// <summary>The most services that get runs of their own. With more, independent ones fail together.</summary>
+    /// <summary>
+    /// Up to this many services, each is killed in a run of its own. With more, see <see cref="Batches"/>.
+    /// </summary>
     public const int MaxSeparateServices = 12;
 
     /// <summary>Steps that run before the fault, and have no effect until it happens.</summary>
@@ -37,21 +39,29 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     /// <summary>How long the fault may take to have an effect.</summary>
     public TimeSpan Latency { get; private init; }
 
-    /// <summary>The nodes that the fault can affect.</summary>
+    /// <summary>The nodes that the fault can affect; all by default.</summary>
     public NodeSet Nodes { get; private init; } = new(ulong.MaxValue);
 
     /// <summary>Whether the downtime includes a boot, whose duration is never measured.</summary>
     public bool AwaitsBoot { get; private init; }
 
+    /// <summary>Whether this is the fault that kills a resource, and leaves its node healthy.</summary>
     public bool IsDeath => Name == "death";
 
+    /// <summary>
+    /// Returns the member resource that the fault hits in each replica: for a death the one whose failure takes longest
+    /// to notice, and otherwise the last one.
+    /// </summary>
     public IEnumerable<Resource> TargetsIn(RehearsedService service) => IsDeath ? service.Victims : service.LastMembers;
 
     public bool TargetsOneNode => Verb.Contains(NodePlaceholder, StringComparison.Ordinal);
 
     private Func<RehearsedService, bool> AppliesTo { get; init; } = _ => true;
 
-    /// <summary>Whether the fault is rehearsed only because the cluster has a <see cref="FencingGap"/>.</summary>
+    /// <summary>
+    /// Whether the fault is rehearsed only because the cluster has a <see cref="FencingGap"/>: a fencing level that
+    /// leaves a resource running. Such a fault is repeated unchanged after a remedy, although the gap may be gone.
+    /// </summary>
     private bool ExposesFencingGap { get; init; }
 
     /// <summary>Returns this fault for a changed cluster, or nothing if it cannot happen there.</summary>
@@ -75,6 +85,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
             "hang", "its node hangs for a minute", $"{HangVerbFor(cluster)}: {{node: {NodePlaceholder}, for: 60s}}");
         yield return new("network", "its node loses the network", $"unplug: {NodePlaceholder}")
         {
+            // An unplugged node cannot reach the fence devices that are on the network.
             StepsBefore =
                 BreakDevices(cluster.Fencing.Where(DeviceKinds.NeedsNetwork), $"error, from: {NodePlaceholder}"),
         };
@@ -105,7 +116,10 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
         foreach (var fault in SharedComponentFaults(cluster)) yield return fault;
     }
 
-    /// <summary>The verb for a node that hangs. A suspended machine would stop its watchdog too.</summary>
+    /// <summary>
+    /// Returns the verb for a node that hangs. "suspend" freezes the whole machine, which would stop its watchdog too,
+    /// so a cluster with watchdogs gets "pause".
+    /// </summary>
     public static string HangVerbFor(ClusterConfiguration cluster) =>
         cluster.Fencing.Any(device => device.IsWatchdog) ? "pause" : "suspend";
 
@@ -124,9 +138,9 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     }
 
     /// <summary>
-    /// Groups the services into batches that one run can measure together. A service that depends on another has more
-    /// dependencies than it, so services with equally many are independent. A service with a special <c>on-fail</c>
-    /// runs alone, because that may affect the whole node.
+    /// Groups the services into batches, each of which is measured in one run. Services that fail together must be
+    /// independent. A service has more (transitive) dependencies than any that it depends on, so those with equally
+    /// many can share a batch. A service with a special <c>on-fail</c> runs alone, because that may affect the node.
     /// </summary>
     public IEnumerable<RehearsedService[]> Batches(IReadOnlyList<RehearsedService> services)
     {
@@ -138,7 +152,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
                 || TargetsIn(service).First().OnFail != FailurePolicy.Default;
             // Only these two faults hit a single service. For any other, one run measures all services.
             if (Name is not ("death" or "stop")) return 0;
-            // The negated index is a key that no other service has, because each count is at least 1.
+            // A count is at least 1, because it includes the service itself. So the negated index is a unique key.
             return isAlone ? -service.Index : service.Dependencies.Count;
         }
     }
@@ -163,8 +177,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     }
 
     /// <summary>
-    /// Returns a fault that breaks all fencing levels before the given one. Only then does it show that this level
-    /// leaves a resource running.
+    /// Returns a fault that breaks the devices of all earlier fencing levels, so that the cluster must fall back on the
+    /// given level. Only then can a run show that this level leaves a resource running. Empty for a first level.
     /// </summary>
     private static IEnumerable<RehearsedFault> FallbackLevelFaults(FencingLevel level, ClusterConfiguration cluster)
     {
@@ -229,8 +243,9 @@ internal sealed record RehearsedFault(string Name, string Title, string Verb)
     };
 
     /// <summary>
-    /// Returns a fault in which a power device fails. A machine with two power supplies survives the loss of one, but
-    /// is then harder to fence.
+    /// Returns a fault in which a device that supplies power fails, and then the node needs fencing. If every level
+    /// with this device has a second supply, the machine stays powered, so the fault makes it hang. Otherwise the
+    /// machine loses its power.
     /// </summary>
     private static RehearsedFault PowerDeviceFailure(FencingDevice device, ClusterConfiguration cluster)
     {

@@ -6,10 +6,16 @@ using Ocf.Scenarios;
 
 namespace Ocf.TestbedCli;
 
-/// <summary>The node attributes that the constraints of a cluster read, and the agents that set them.</summary>
+/// <summary>
+/// Finds the node attributes that the constraints of a cluster read, and the agents that set them. A rehearsal runs no
+/// real agents, so it must simulate these attributes, or the rules would place the resources differently.
+/// </summary>
 internal sealed class RuleAttributes(ClusterConfiguration cluster)
 {
-    /// <summary>The names of the attributes that constraints read, without the built-in ones.</summary>
+    /// <summary>
+    /// The names of the attributes that constraints read, without the built-in ones: those that begin with '#', and
+    /// "routers", which counts the routers that answer a node's pings.
+    /// </summary>
     private readonly string[] _referencedNames =
     [
         .. cluster.Locations.SelectMany(AttributeNamesIn).Concat(cluster.Colocations.Select(each => each.NodeAttribute))
@@ -28,6 +34,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     /// <summary>Returns the ids of the resources that a rule places by the connectivity of the nodes.</summary>
     public IEnumerable<string> PlacedByConnectivity()
     {
+        // An attribute measures connectivity if it has a special value for a node that has lost its route.
         var names = cluster.Resources.SelectMany(SetBy).Where(each => each.Unreachable is not null)
             .Select(each => each.Name).Append("routers").ToList();
         return cluster.Locations.Where(each => AttributeNamesIn(each).Any(names.Contains))
@@ -35,7 +42,8 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     }
 
     /// <summary>
-    /// Returns the ids of the resources that a rule attracts to the clone's primary, without banning other nodes.
+    /// Returns the ids of the resources whose rules read the clone's promotion score and have no negative score. Such
+    /// rules attract a resource to the clone's primary, without banning other nodes.
     /// </summary>
     public IEnumerable<string> AttractedTo(Resource clone)
     {
@@ -70,6 +78,8 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         var requiredScores =
             AdmittingValues(name).Select(each => ParseNumber(each, defaultValue: 0)).Where(each => each > 1).Distinct()
                 .OrderDescending().ToList();
+        // The scores of the primary and of a replica: those of a well-known agent, or else the two highest that the
+        // rules ask for. If the rules ask for only one, a replica gets half of it.
         var (promoted, replica) = (resource.AgentType, requiredScores) switch
         {
             ("SAPHana" or "SAPHanaController", _) => (150L, 100L),
@@ -83,6 +93,10 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
         yield return new(name, $"{replica}") { Promoted = $"{promoted}" };
     }
 
+    /// <summary>
+    /// Returns the values of an attribute that the rules would accept. Values from comparisons come before those from
+    /// tests that only ask whether the attribute is defined.
+    /// </summary>
     private IEnumerable<string> AdmittingValues(string name) => (
         from rule in cluster.Locations.SelectMany(each => each.Rules)
         from test in TestsIn(rule)
@@ -92,7 +106,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
 
     /// <summary>
     /// Returns a value that fails the test of a banning rule, or passes that of any other rule; null if the operation
-    /// suggests none.
+    /// suggests none. For example, a ban with "pingd lt 2" gives 2, and one with "pingd lte 2" gives 3.
     /// </summary>
     private static string? AdmittingValues(AttributeCondition test, bool isBan) => (isBan, test.Operation) switch
     {
@@ -107,6 +121,7 @@ internal sealed class RuleAttributes(ClusterConfiguration cluster)
     {
         var multiplier = ParseNumber(Parameter("multiplier"), defaultValue: 1);
         var hosts = (Parameter("host_list") ?? "router").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
+        // How long a changed value is held back before it takes effect: 5 s by default, and at most an hour.
         var dampen = TimeSpan.FromSeconds(
             Math.Clamp(ParseNumber(Parameter("dampen")?.TrimEnd('s'), defaultValue: 5), 0, 3600));
         var hana = $"hana_{Parameter("SID")?.ToLowerInvariant()}";

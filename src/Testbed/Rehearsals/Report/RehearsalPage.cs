@@ -5,8 +5,10 @@ using static Ocf.TestbedCli.TimelinePage;
 namespace Ocf.TestbedCli;
 
 /// <summary>
-/// Writes a rehearsal as one HTML page without scripts: a table, the findings, and the worst run of each row.
+/// Writes a rehearsal as one HTML page without scripts: a table, the findings, and the worst run of each row. A row is
+/// the effect of one fault on one service.
 /// </summary>
+/// <param name="charts">The markup of the chart of a row's worst run. Only the worst rows have one.</param>
 /// <param name="files">The names of the files in the page's folder, which it can link to.</param>
 internal sealed class RehearsalPage(
     RehearsalReport report, IReadOnlyDictionary<RehearsalRow, string> charts, IReadOnlyCollection<string> files,
@@ -15,6 +17,7 @@ internal sealed class RehearsalPage(
     private readonly Rehearsal _rehearsal = report.Rehearsal;
     private readonly ReportSections _sections = new(report);
 
+    /// <summary>The downtime that fills a whole bar. It is at least a second, to avoid a division by zero.</summary>
     private readonly TimeSpan _longestDowntime =
         report.Rehearsal.Rows.Select(row => row.WorstDowntime).Append(TimeSpan.FromSeconds(1)).Max();
 
@@ -52,7 +55,10 @@ internal sealed class RehearsalPage(
         page.WriteLine("</html>");
     }
 
-    /// <summary>Writes the further and the auxiliary services, each list in a collapsed section.</summary>
+    /// <summary>
+    /// Writes two collapsed sections: the services beyond the main ones, and the auxiliary ones, which no client uses.
+    /// <paramref name="write"/> writes the content of a section.
+    /// </summary>
     private void WriteCollapsed(Action<IReadOnlyList<RehearsedService>> write)
     {
         var folds = new[] { (report.FurtherServices, "more service"), (report.Auxiliary, "auxiliary resource") };
@@ -112,6 +118,7 @@ internal sealed class RehearsalPage(
 
     private void Write(RehearsalRow row)
     {
+        // A row that has failed shows its result instead of times. It is marked bad unless the user has accepted that.
         var style = report.Fails(row) ? "bad" : "quiet";
         var figures = row.HasFailed ? $"<strong class=\"{style}\">{report.ResultOf(row)}</strong>" : $"""
             {RenderDowntimes(row)}

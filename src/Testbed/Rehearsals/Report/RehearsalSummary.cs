@@ -15,7 +15,7 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
 
     private readonly Rehearsal _rehearsal = report.Rehearsal;
 
-    /// <summary>What a fix prevents, worst first.</summary>
+    /// <summary>The harm that a fix prevents, worst first. Fixes are sorted by this order.</summary>
     private enum Harm
     {
         DataLoss,
@@ -77,6 +77,10 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
                 + $"{hidden.Count(report.Fails)} failing";
     }
 
+    /// <summary>
+    /// Sorts rows by these criteria in turn: a failure that the user has not accepted, any failure, a violated
+    /// invariant, a service that stayed down, and the downtime. Rows whose service stayed down are not ranked by time.
+    /// </summary>
     private IEnumerable<RehearsalRow> WorstFirst(IEnumerable<RehearsalRow> rows) => rows
         .OrderByDescending(report.Fails)
         .ThenByDescending(row => row.HasFailed)
@@ -87,8 +91,8 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
     private static string FaultSuffix(RehearsalRow row) => row.WorstOutage is null ? "" : $" when {row.Title}";
 
     /// <summary>
-    /// Lists the most important fixes. The doctor's remedies appear only if the rehearsal has none, because the doctor
-    /// often reports problems that a tried change also solves.
+    /// Lists the most important fixes. Those that 'ocf doctor' suggests appear only if the rehearsal has found none,
+    /// because the doctor often reports problems that a change tried by the rehearsal also solves.
     /// </summary>
     private IEnumerable<string> FixLines()
     {
@@ -111,12 +115,19 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
     {
         var chosen = new List<RankedFix>();
         foreach (var fix in FixesForRows().Concat(FixesForRandomFaults()).OrderBy(each => each.Harm))
-            if (!fix.Parts.All(part => chosen.Exists(each => each.Parts.Contains(part))))
-                chosen.Add(fix);
+        {
+            var isAlreadyCovered = fix.Parts.All(part => chosen.Exists(each => each.Parts.Contains(part)));
+            if (!isAlreadyCovered) chosen.Add(fix);
+        }
+
         return chosen;
     }
 
-    /// <summary>Among changes that prevent the same harm, the one that helps in most rows comes first.</summary>
+    /// <summary>
+    /// Returns one fix for each change that helped a row, the one that helps most rows first. Its effect is described
+    /// by the row with the worst harm, preferably of a service that clients use. <c>Before</c> is the row as it is
+    /// without the fix.
+    /// </summary>
     private IEnumerable<RankedFix> FixesForRows() =>
         from advice in _rehearsal.Advice
         where advice.Change is not null && !report.IsAccepted(advice.Before)
@@ -129,6 +140,7 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
     private IEnumerable<RankedFix> FixesForRandomFaults() =>
         from failure in _rehearsal.Swarm.Failures
         where failure.Change != "" && !report.IsAccepted(failure)
+        // A failure without a service is a violated invariant.
         let harm = failure.Service is null ? Harm.DataLoss : Harm.OutageAfterRandomFaults
         select new RankedFix(
             failure.Change, $"Without it, after random faults: {failure.Description}.", harm, failure.Fixes);
@@ -158,5 +170,9 @@ internal sealed class RehearsalSummary(RehearsalReport report, Terminal terminal
         return $"{service}, when {before.Title}: {before.Result} now, {after.Result} with this fix.";
     }
 
+    /// <summary>One entry of the list "Fix first".</summary>
+    /// <param name="Change">The configuration change in words.</param>
+    /// <param name="Effect">A sentence that says what the change achieves.</param>
+    /// <param name="Parts">The single settings of which the change consists; empty for the doctor's fixes.</param>
     private sealed record RankedFix(string Change, string Effect, Harm Harm, IReadOnlyList<Fix> Parts);
 }

@@ -15,6 +15,7 @@ internal sealed record ReportItem(string Head, params string[] Lines)
     /// </summary>
     public const string CommandsTitle = "In Pacemaker:";
 
+    /// <summary>Whether the finding affects Pacemaker, Ocf or both; null if that does not apply.</summary>
     public Attribution? Attribution { get; init; }
 
     public IReadOnlyList<string> Commands { get; init; } = [];
@@ -25,6 +26,7 @@ internal sealed class ReportSections(RehearsalReport report)
 {
     private readonly Rehearsal _rehearsal = report.Rehearsal;
 
+    /// <summary>The sections on the import from Pacemaker.</summary>
     public ReportSection[] Import =>
     [
         new("What the import had to assume", GroupRemarks(_rehearsal.Source.Remarks.Where(each => each.IsAssumption))),
@@ -32,6 +34,9 @@ internal sealed class ReportSections(RehearsalReport report)
             GroupRemarks(_rehearsal.Source.Remarks.Where(each => !each.IsAssumption))),
     ];
 
+    /// <summary>
+    /// The sections of findings. A failure is "accepted" if the user has listed it in the file of <c>--accept</c>.
+    /// </summary>
     public ReportSection[] Findings =>
     [
         SectionOf("What to fix", report.Fails),
@@ -75,13 +80,15 @@ internal sealed class ReportSections(RehearsalReport report)
     }
 
     /// <summary>
-    /// Combines remarks into one item if they have the same reason, which is the text after their colon.
+    /// Combines remarks into one item if they have the same impact and the same reason, which is the text after their
+    /// first colon. All cosmetic remarks form one item.
     /// </summary>
     private static ReportItem[] GroupRemarks(IEnumerable<ImportRemark> remarks) =>
     [
         .. from remark in remarks
            let isCosmetic = remark.Impact == ImportImpact.Cosmetic
-           group remark by (remark.Impact, isCosmetic ? "" : remark.What.Split(": ", 2)[^1]) into similar
+           let reason = isCosmetic ? "" : remark.What.Split(": ", 2)[^1]
+           group remark by (remark.Impact, reason) into similar
            select new ReportItem($"{Rehearsal.NameOf(similar.Key.Impact)}: " + DescribeRemarks([.. similar])),
     ];
 
@@ -108,8 +115,9 @@ internal sealed class ReportSections(RehearsalReport report)
     };
 
     /// <summary>
-    /// Builds a section from the advice for the matching rows. Rows with the same cause and remedy share one item, and
-    /// auxiliary services come last.
+    /// Builds a section from the advice for the matching rows. A row is the effect of one fault on one service, and an
+    /// advice has it <c>Before</c> and <c>After</c> the remedy. Rows with the same explanation, remedy and attribution
+    /// share one item, which has a line for each fault. Auxiliary services, which no client uses, come last.
     /// </summary>
     private ReportSection SectionOf(string title, Func<RehearsalRow, bool> includesRow) => new(title,
     [
