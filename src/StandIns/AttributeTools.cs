@@ -29,7 +29,6 @@ internal sealed class AttributeTools(
         "cluster-recheck-", "cluster-delay", "enable-acl", "enable-startup-probes", "load-threshold",
     ];
 
-
     /// <summary>Whether the call reads or writes a promotion score.</summary>
     private bool IsPromotion => call.Tool == "crm_master" || call.Has("promotion");
 

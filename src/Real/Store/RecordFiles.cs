@@ -145,8 +145,8 @@ internal sealed class RecordFiles : IDisposable
     }
 
     /// <summary>
-    /// Keeps <see cref="StoreReserve.PreallocationBytes"/> allocated beyond <paramref name="end"/>, the journal's length
-    /// after the next batch. Tops up once an eighth has been used, and does nothing if there is no space.
+    /// Keeps <see cref="StoreReserve.PreallocationBytes"/> allocated beyond <paramref name="end"/>, the journal's
+    /// length after the next batch. Tops up once an eighth has been used, and does nothing if there is no space.
     /// </summary>
     private void TopUpPreallocation(FileStream journal, long end)
     {

@@ -436,8 +436,8 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     }
 
     /// <summary>
-    /// Returns whether both resources are clones, and the user among them has <c>interleave</c> set. The user acts first
-    /// in a stop or demotion, and second in a start or promotion.
+    /// Returns whether both resources are clones, and the user among them has <c>interleave</c> set. The user acts
+    /// first in a stop or demotion, and second in a start or promotion.
     /// </summary>
     private static bool AreInterleaved(string first, Difference then, ComparedPhase phase)
     {
