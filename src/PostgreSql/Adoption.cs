@@ -11,6 +11,11 @@ namespace Ocf.PostgreSql;
 /// configuration against the resource's parameters before a start, and takes the server over from whoever ran it
 /// before.
 /// </summary>
+/// <remarks>
+/// The data directory's owner (<c>paths.Owner</c>) is the resource that last started it. It is empty for a server that
+/// the cluster has never managed. The "home" is the agent's own folder beside the data directory, and a keeper is the
+/// agent's process that supervises a running copy.
+/// </remarks>
 internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
 {
     private readonly ServerPrograms _programs = new(paths);
@@ -43,14 +48,15 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         _ = Version;
         if (context.Options.Config is not null && paths.ConfigFolder != paths.Data && !File.Exists(paths.Config))
             throw Refusal($"{paths.Config} is missing: create it, or correct 'config'");
+        // If this resource already runs in another data directory, the parameters would move it.
         var runningData = ServerProcess.FindKeepers(context.Resource).Values.FirstOrDefault(data => data != paths.Data);
         if (runningData is not null) CheckMove(paths with { Data = runningData });
         if (HasUnfinishedData) return;
         if (paths.HasData) CheckData();
         else CheckDataFolderIsEmpty();
-        // Skip a running server that has no owner: it may be a package's unused one, which shows only once it is
-        // stopped.
-        if (UnlinkedWalFolder is { } folder && HasUsedData && (paths.Owner != "" || new Postmaster(paths).Id is null))
+        // Used data must already have its WAL in 'waldir'. Skip a running server that has no owner: it may be the
+        // unused one that a package installs, and data can be recognised as unused only once its server is stopped.
+        if (UnlinkedWalFolder is { } folder && HasUsedData && !IsUnownedServerRunning())
             throw WalNotLinkedError(folder);
     }
 
@@ -62,6 +68,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         var options = context.Options;
         if (options.RootCertificate is { } file && ServerFiles.ReadIfAccessible(file) == "")
             throw Refusal($"'{options.User}' cannot read {file}: correct 'sslrootcert'");
+        // A stanza is the name of pgBackRest's configuration for this database.
         if (options.Stanza != "" && !File.Exists(_programs.CreateLaunch("pgbackrest").Path))
             throw Refusal("pgBackRest is not installed: install it, or remove 'pgbackrest'");
         CheckOverriddenSettings([.. ConfigurationText.Parse(options.Settings)]);
@@ -82,6 +89,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw Refusal($"the resource {paths.Owner} runs in {paths.Data}: set another 'pgdata' and 'port'");
         ServerFiles.CreateFolders(paths, context.Options.User, UnlinkedWalFolder is { } wal ? [wal] : []);
         ServerFiles.WriteIfChanged(paths.InHome("PG_VERSION"), $"{Version}\n");
+        // At the first takeover of existing data, note where its configuration is, and whether it was a primary.
         if (paths.Owner == "" && paths.HasData)
         {
             paths.RememberConfig();
@@ -95,6 +103,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         new Postmaster(paths).Stop(context.CleanStopTimeout);
         if (UnlinkedWalFolder is { } folder && !HasUnfinishedData) LinkWal(folder);
     }
+
+    private bool IsUnownedServerRunning() => paths.Owner == "" && new Postmaster(paths).Id is not null;
 
     /// <summary>
     /// Builds the setup for a trial of the new settings. A node without data gets its certificates with its first copy,
@@ -123,6 +133,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             throw Refusal($"'settings': with max_wal_senders = {senders} a standby cannot stream: set {2 * standbys}");
         if (settings.ValueOf("max_replication_slots") is { } slots && ServerOptions.ParseNumber(slots) < standbys)
             throw Refusal($"'settings': each standby needs a slot: set max_replication_slots to at least {standbys}");
+        // Only an absolute path is checked.
         if (settings.ValueOf("hba_file") is ['/', ..] rules && HasUsedData && !File.Exists(rules))
             throw Refusal($"'settings': {rules} is missing: create it, or correct hba_file");
     }
@@ -172,8 +183,9 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             CheckWalLevelStays();
         }
 
-        // The package of a second major version is configured with the next free port. That is no error if an upgrade
-        // will replace the setting, which it does even on a node that was down meanwhile.
+        // Without the parameter 'port', the data's own configuration must have the default port. But the package of a
+        // second major version is configured with the next free port. That is no error if an upgrade will replace the
+        // setting, which it does even on a node that was down meanwhile.
         var awaitsUpgrade = new CarriedFiles(paths).AreWaiting || (context.Options.Version is not null && !HasUsedData);
         if (context.Parameter("port") is not null || !File.Exists(paths.Config) || awaitsUpgrade) return;
         var port = _programs.ReadSetting("port", settings.UsableFile);
@@ -231,6 +243,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
 
     private static AgentException Refusal(string message) => new(AgentError.InvalidHere, message);
 
+    /// <summary>Matches the word <c>auto</c> at the start of a line of Debian's <c>start.conf</c>.</summary>
     [GeneratedRegex(@"^[ \t]*auto\b", RegexOptions.Multiline)]
     private static partial Regex AutoStartPattern();
 }

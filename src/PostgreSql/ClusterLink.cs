@@ -31,10 +31,12 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// </summary>
     public string KeepWalFrom { get; private set; } = "";
 
-    /// <summary>The primary's <see cref="ArchivedRange"/>.</summary>
+    /// <summary>
+    /// The range of WAL that the primary has archived, as the text of an <see cref="ArchivedRange"/>.
+    /// </summary>
     public string Archived { get; private set; } = "";
 
-    /// <summary>The primary's <see cref="SettingsSurvey.Digest"/>.</summary>
+    /// <summary>The digest of the primary's settings. See <see cref="SettingsSurvey.Digest"/>.</summary>
     public string SettingsDigest { get; private set; } = "";
 
     /// <summary>
@@ -89,6 +91,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             : cluster.State.SetAsync(key, value);
         _writes[key] = (sent, value, revision, Stopwatch.GetTimestamp());
         sent.ConfigureAwait(false).GetAwaiter().OnCompleted(wake);
+        // Nobody awaits a write, so the refusal of the previous one is logged now. Without one, last.Sent is null.
         if (last.Sent?.Exception?.InnerException is RequestRefusedException refused)
             ServerLog.Write($"the cluster refuses the agent's writes: {refused.Message}");
         return true;
@@ -130,10 +133,12 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             var none = CancellationToken.None;
             using var connection = await cluster.WaitForNodeAsync(none);
             var committedRevision = await cluster.State.GetRevisionAsync(none);
+            // The answer to any request for attributes carries the cluster's generation.
             var (listed, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: ""), none);
             var state = DatabaseState.CreateEmpty(listed[0].Generation);
             await connection.SendAsync(new ReadState(
                 DatabaseKeys.GetKeyPrefix(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0), none);
+            // Stop, and so start over, if the node answers with a state older than that committed revision.
             while (await connection.ReadAsync(none) is { Answer: StateTold response }
                 && response.Revision >= committedRevision)
             {
@@ -141,6 +146,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
                 if (response.IsWhole && State is not null) return;
                 foreach (var entry in response.Entries) state = state.With(entry.Key, entry.Value, entry.Changed);
                 foreach (var removed in response.Gone) state = state.With(removed.Key, null, revision: 0);
+                // IsMore: the update continues in the next response, so publish nothing yet.
                 if (response.IsMore) continue;
                 State = state;
                 wake();
@@ -160,6 +166,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
         {
             var password = update.Entries.FirstOrDefault(each => each.Key == passwordKey)?.Value;
             if (password is not null) Login = new ReplicationLogin(password);
+            // Revision 0 writes the password only if none exists, so of several keepers one wins.
             else if (update.IsWhole || update.Removed.Contains(passwordKey))
                 await cluster.State.TrySetAsync(passwordKey, ReplicationLogin.NewPassword(), revision: 0);
             KeepWalFrom = ValueOf(ClusterEntry.KeptFrom) ?? KeepWalFrom;

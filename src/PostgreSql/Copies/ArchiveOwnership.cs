@@ -9,6 +9,10 @@ namespace Ocf.PostgreSql;
 /// files with the same names. The same risk exists after an upgrade is undone, while the settings still name the
 /// archive of the newer version.
 /// </summary>
+/// <remarks>
+/// Archiving stays on hold until the check has passed. It passes if the archive has a WAL segment of this database.
+/// Otherwise it fails if the archive has any file, or a backup of another database, and passes if it has neither.
+/// </remarks>
 internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) : IDisposable
 {
     private const string StagingPurpose = "probe";
@@ -23,10 +27,14 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
 
     private readonly Stopwatch _sinceCheck = new();
     private CancellationTokenSource? _cancellation;
+
+    // The background check; null before the first. It fails by throwing an exception with the reason.
     private Task? _check;
     private string _checkedSettings = "";
 
-    /// <summary>See <see cref="CopyDetails.OwnsArchive"/>.</summary>
+    /// <summary>
+    /// Whether the archive is known to be this database's. See <see cref="CopyDetails.OwnsArchive"/>.
+    /// </summary>
     public bool IsOwnershipProven { get; private set; }
 
     /// <summary>Why archiving must stay on hold, as a message for the operator; null if no check has failed.</summary>
@@ -51,14 +59,16 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var isArchiveModeOn = row[0] == "t";
         if (!isArchiveModeOn || !CanCheck(options))
         {
-            // The archive cannot be probed, so it counts as this database's as soon as archiving is fully configured.
+            // The archive cannot be probed, so it counts as this database's as soon as archiving is fully configured:
+            // archive_mode is on, and there is an archive library or command.
             IsOwnershipProven = row is ["t", "t"];
             Fault = null;
             return;
         }
 
         var settings = string.Join('\n', options.RestoreCommand, options.BackupCommand);
-        if (settings != _checkedSettings || (_check is { IsFaulted: true } && _sinceCheck.Elapsed > RetryDelay))
+        var isRetryDue = _check is { IsFaulted: true } && _sinceCheck.Elapsed > RetryDelay;
+        if (settings != _checkedSettings || isRetryDue)
         {
             Dispose();
             _cancellation = new CancellationTokenSource();
@@ -76,6 +86,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// <summary>Whether a check has finished and <see cref="Advance"/> has yet to pick up its result.</summary>
     public bool HasPendingResult => _check is { IsCompleted: true } && !IsOwnershipProven && Fault is null;
 
+    /// <summary>Cancels the check and forgets its result. The object can be used again afterwards.</summary>
     public void Dispose()
     {
         _cancellation?.Cancel();
@@ -96,6 +107,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
             var archive = new ArchiveReader(paths, options, paths.Data, staged.Wal, work.Cancellation);
             if (HasOwnSegment(archive, record)) return;
             var foreignItem = FindFile(archive);
+            // record.Former is set once the database has been upgraded.
             if (foreignItem is null && record.Former is null && HasForeignBackup(options, record.System, staged, work))
                 foreignItem = "a backup";
             if (foreignItem is null) return;
@@ -109,6 +121,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         }
         finally
         {
+            // The backup command may have written tablespaces to their real folders. Delete those that are not ours.
             foreach (var folder in staged.FindWrittenTablespaces().Except(OwnedFiles.TablespacesOf(paths.Data).Values))
                 OwnedFiles.Tablespace(folder, paths).Delete();
             staged.Discard();
@@ -132,6 +145,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
             ArchivedRange.NamesBefore(whole, control.SegmentSize).Where(WalFolder.IsSegment).Take(maxSegments);
         return segments.Where((_, age) => age < recentSegments || int.IsPow2(age)).Any(IsOwnArchivedSegment);
 
+        // Fetch returns null on success, and otherwise the archive's refusal.
         bool IsOwnArchivedSegment(string name) =>
             archive.Fetch(name) is null
             && ArchiveQueue.IsIntact(archive.FetchedFile, name)
@@ -153,6 +167,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var queue = new ArchiveQueue(paths);
         var waitingNames = queue.Files.Select(each => Path.GetFileName(each)).Concat(queue.ReadyNames);
         var candidates = waitingNames.Order(StringComparer.Ordinal).Take(maxWaitingNames).Append(firstSegment);
+        // Fetch returns null if the archive has delivered the file.
         return candidates.FirstOrDefault(name => archive.Fetch(name) is null);
     }
 
@@ -168,16 +183,21 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var sizes = new DataFolder(paths).MeasureSizes(paths.Data);
         if (sizes.Length != 1 || sizes[0].Bytes > MaxProbedBytes) return false;
         var ownBytes = sizes[0].Bytes;
+        const int maxSizeFactor = 4;
         var isLarger = false;
         try
         {
-            new BaseBackups(paths, options, work)
-                .Fetch(
-                    new BaseBackup(DatabaseGoal.Latest), staged, ownBytes, bytes => isLarger |= bytes > 4 * ownBytes);
+            new BaseBackups(paths, options, work).Fetch(new BaseBackup(DatabaseGoal.Latest), staged, ownBytes, bytes =>
+            {
+                // Returning true aborts the fetch.
+                isLarger |= bytes > maxSizeFactor * ownBytes;
+                return isLarger;
+            });
             return ControlFile.Read(paths with { Data = staged.Data }).System != system;
         }
         catch (IOException)
         {
+            // A backup that was aborted for its size is another database's. Any other failure proves nothing.
             return isLarger;
         }
     }

@@ -6,7 +6,7 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>A base backup to fetch.</summary>
-/// <param name="Time">A time by which the backup has ended, in the unit of <see cref="DatabaseGoal.Time"/>.</param>
+/// <param name="Time">A time by which the backup has ended, in microseconds since 1970.</param>
 /// <param name="Label">The backup's name in pgBackRest; empty if the operator's command chooses the backup.</param>
 /// <param name="Bytes">The backup's size; zero if unknown.</param>
 /// <param name="Origin">Where its replay begins; null if that must be read from the fetched data.</param>
@@ -33,6 +33,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     public BaseBackup? Choose(
         long time, ulong system, TimelineHistory? history, bool mayBeForeign = false, ulong endsBy = ulong.MaxValue)
     {
+        // Without a pgBackRest stanza, the operator's command chooses the backup by the time.
         if (options.Stanza == "") return new BaseBackup(time);
         var all = ListBackups();
         var acceptsAnyDatabase = mayBeForeign && !all.Exists(each => each.System == system);
@@ -40,7 +41,8 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
             .Where(each => each.Backup.Time <= time && each.End.Lsn <= endsBy)
             .Where(each =>
                 acceptsAnyDatabase || (each.System == system && BackupLabel.HistoryContains(history, each.End)));
-        // A backup in which pgBackRest has found damaged pages sorts first, so it is the last resort.
+        // The list is oldest first and the sort is stable, so the last one is the newest. A backup in which pgBackRest
+        // has found damaged pages sorts before all others, so it is the last resort.
         return candidates.OrderBy(each => !each.HasErrors).Select(each => each.Backup).LastOrDefault();
     }
 
@@ -83,6 +85,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         work.RunWithSizeProgress(
             staged, expectedBytes, programs => RunRestoreTool(programs, backup, staged), isTooLarge);
         var version = ServerPaths.ReadVersionFile(staged.Data);
+        // The agent's own folder (Home) records the major version that the resource runs.
         if (version != ServerPaths.ReadVersionFile(paths.Home))
             throw new IOException(version is null
                 ? $"'{DatabaseSettings.BackupKey}' has left no database in %d"
@@ -124,6 +127,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         }
 
         var seconds = backup.Time / MicrosecondsPerSecond;
+        // The two highest values, NoTime and Latest, stand for no particular time.
         var time = backup.Time >= DatabaseGoal.NoTime
             ? "latest"
             : DateTime.UnixEpoch.AddSeconds(seconds).ToString("s", CultureInfo.InvariantCulture) + "Z";
@@ -162,6 +166,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     private static bool HasPageErrors(JsonElement backup) =>
         backup.TryGetProperty("error", out var error) && error.ValueKind == JsonValueKind.True;
 
+    /// <summary>Returns the key by which a backup refers to its database in pgBackRest's list.</summary>
     private static string KeyOf(JsonElement database) =>
         $"{database.GetProperty("repo-key")} {database.GetProperty("id")}";
 
@@ -210,6 +215,10 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         }
     }
 
+    /// <summary>
+    /// Matches the placeholders of the operator's command: <c>%d</c> for the directory, <c>%t</c> for the time, and
+    /// <c>%%</c>.
+    /// </summary>
     [GeneratedRegex("%[dt%]")]
     private static partial Regex PlaceholderPattern();
 }

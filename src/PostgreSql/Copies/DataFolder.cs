@@ -20,7 +20,13 @@ internal sealed class DataFolder(ServerPaths paths)
     /// <summary>The cached end of the WAL, and the control file for which it was found.</summary>
     private (ControlFile? For, WalEnd? End) _wal;
 
-    private bool _mayHaveHungProcesses = true, _isIdRenewed;
+    /// <summary>
+    /// True until a check has found no hung process of the last server. The check is then not repeated.
+    /// </summary>
+    private bool _mayHaveHungProcesses = true;
+
+    /// <summary>Whether this object has given the copy a new id.</summary>
+    private bool _isIdRenewed;
 
     public ulong SegmentSize => Control.SegmentSize;
 
@@ -45,7 +51,7 @@ internal sealed class DataFolder(ServerPaths paths)
 
     /// <summary>
     /// Whether any unlogged relation has rows. They would be lost, because each start as a standby resets such a
-    /// relation to its init fork.
+    /// relation to its init fork: the file named <c>*_init</c>, which holds its empty state.
     /// </summary>
     public bool HasUnloggedRows
     {
@@ -84,22 +90,29 @@ internal sealed class DataFolder(ServerPaths paths)
         {
             var written = File.GetLastWriteTimeUtc(paths.InData("global/pg_control"));
             if (written != _control.Written) _control = (written, null);
-            return _control.File ??= ControlFile.Read(paths);
+            _control.File ??= ControlFile.Read(paths);
+            return _control.File;
         }
     }
 
-    /// <summary>Returns the state of the copy while its server is stopped. Gives it an id if it needs one.</summary>
+    /// <summary>
+    /// Returns the state of the copy while its server is stopped, and gives it an id if it needs one. Partial data is
+    /// unusable and gets replaced. Incomplete data is partial only because a part is out of reach, and is left alone.
+    /// </summary>
     public LocalCopy Observe()
     {
         _mayHaveHungProcesses = _mayHaveHungProcesses && new Postmaster(paths).FindHung() is not [];
         if (_mayHaveHungProcesses)
             return Incomplete("a disk hangs, and processes of its last server wait for it: repair that");
+        // Each of these marks is a file that exists while a job replaces the data.
         if (ReplacementMark.Read(paths) is not null) return new LocalCopy(Streams: [], CopyData.Partial);
         if (RebuildMark.Read(paths) is { } mark)
             return new LocalCopy(Streams: [], mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial);
         if (!paths.HasData || IsPristine)
             return _parts.FindUnmounted() is { } unmounted ? Incomplete(unmounted) : LocalCopy.Empty;
-        // A restore may overwrite files in place, which preserves the creation time of the id file.
+        // A backup_label shows that the data was restored from a backup, so it must get a new id. The id would not
+        // change by itself if the restore has overwritten the files in place, which preserves the creation time of the
+        // id file.
         if (!File.Exists(IdFile) || (!_isIdRenewed && File.Exists(paths.InData("backup_label")))) RenewId();
         if (_parts.FindMissing(Id) is { } missing) return Incomplete(missing);
         if (ServerFiles.Read(SpoiledFile) == $"{Id:x16}")

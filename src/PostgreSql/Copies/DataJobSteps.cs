@@ -7,6 +7,11 @@ namespace Ocf.PostgreSql;
 /// The steps shared by all jobs that fill a data directory: writing the rebuild mark, running a program while tracking
 /// its progress, installing its output, and waiting for WAL replay.
 /// </summary>
+/// <remarks>
+/// The rebuild mark is a file that exists from the first change of the data until the new data is consistent, so that
+/// an interrupted job is recognised. A program writes its output to staging folders, from which it is then moved into
+/// place.
+/// </remarks>
 internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer server, CancellationToken cancellation)
 {
     /// <summary>
@@ -21,6 +26,7 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
 
     public CancellationToken Cancellation => cancellation;
 
+    /// <summary>Handles the data that the job replaces.</summary>
     public PreviousData Previous => new(paths, Programs);
 
     /// <summary>The server's startup process, which replays WAL; null if there is none.</summary>
@@ -58,6 +64,7 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
     /// </summary>
     public void CreateMissingConfig()
     {
+        // If the configuration lives outside the data directory and the agent has saved a copy of it, that copy serves.
         if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !server.OwnSettings.IsSaved))
             ServerFiles.WriteIfChanged(paths.Config, text: "");
     }
@@ -133,7 +140,8 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
         var work = Background.Run(() => run(new ServerPrograms(paths, watchdog.Token)));
         var previousBytes = 0L;
         var measuringTime = new Stopwatch();
-        // Summing the file sizes of a large database is slow, so pause long enough to leave the disk to the program.
+        // WaitAny returns -1 until the program has ended. Summing the file sizes of a large database is slow, so pause
+        // for ten times as long as the last measurement took, to leave the disk to the program.
         while (Task.WaitAny([work], PollInterval + measuringTime.Elapsed * 10) < 0)
         {
             measuringTime.Restart();

@@ -7,6 +7,10 @@ namespace Ocf.PostgreSql;
 /// standby recreates the folder and replays into empty files. The mount point may also contain stale files. The agent
 /// therefore records the creation time and inode of each folder that may be on its own disk.
 /// </summary>
+/// <remarks>
+/// A "part" is such a folder: <c>base</c>, which holds the databases, or a tablespace. If a part later has another
+/// creation time or inode than the recorded one, it is not the same folder.
+/// </remarks>
 internal sealed class DataParts(ServerPaths paths)
 {
     /// <summary>The line of the list file which records that the data directory is on its own disk.</summary>
@@ -41,6 +45,7 @@ internal sealed class DataParts(ServerPaths paths)
     {
         if (!Directory.Exists(Path.Combine(paths.Wal, "archive_status")) && !new WalFolder(paths.Wal).HasSegments)
             return DescribeMissing(paths.Wal);
+        // The first line is the id of the copy for which the folders were recorded.
         var recordedLines = RecordedLines is [var recordedId, .. var rest] && recordedId == $"{id:x16}" ? rest : [];
         List<string> lines = [$"{id:x16}", IsMounted ? Mounted : ""];
         foreach (var (path, folder) in ListParts())

@@ -7,6 +7,10 @@ namespace Ocf.PostgreSql;
 /// without a server, because a node that was down during an upgrade no longer runs a server of the old version.
 /// </summary>
 /// <param name="clusterSettings">The settings of the cluster file, which may name this node's files too.</param>
+/// <remarks>
+/// An upgrade uses it to carry the node's configuration over to the new major version. An "entry" is a file or a
+/// folder.
+/// </remarks>
 internal sealed partial class NodeConfiguration(ServerPaths paths, string clusterSettings)
 {
     /// <summary>
@@ -23,8 +27,9 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string cluste
     public ServerPaths Paths => paths;
 
     /// <summary>
-    /// The settings of the main configuration file and all files that it includes. <c>ALTER SYSTEM</c> has its own
-    /// file, which is among the <c>DataEntries</c>.
+    /// The settings of the main configuration file and all files that it includes, without those that the agent sets
+    /// itself or that are tied to the old version. <c>ALTER SYSTEM</c> has its own file, which is among the
+    /// <c>DataEntries</c>.
     /// </summary>
     public string Settings => string.Concat(
         from line in _nodeSettings
@@ -122,11 +127,16 @@ internal sealed partial class NodeConfiguration(ServerPaths paths, string cluste
     /// Whether a setting refers to that file or folder. A relative path in a setting or a command is relative to the
     /// data directory.
     /// </summary>
-    private bool IsReferenced(string entry, bool mayBeRelative) => AllSettings
-        .Where(line => PathSetting().IsMatch(line.Name) && !VersionPathSettings.Any(line.Sets))
-        .SelectMany(line => WordSeparator().Split(line.Value).Append(line.Value))
-        .Any(word => $"{word}/".StartsWith($"{entry}/", StringComparison.Ordinal)
+    private bool IsReferenced(string entry, bool mayBeRelative)
+    {
+        var pathSettings =
+            AllSettings.Where(line => PathSetting().IsMatch(line.Name) && !VersionPathSettings.Any(line.Sets));
+        // A value is either a shell command, of which any word may be a path, or one path that may contain spaces.
+        var words = pathSettings.SelectMany(line => WordSeparator().Split(line.Value).Append(line.Value));
+        // With the slashes appended, a word matches the entry itself and anything below it, but not a longer name.
+        return words.Any(word => $"{word}/".StartsWith($"{entry}/", StringComparison.Ordinal)
             || (mayBeRelative && FirstPartOf(word) == Path.GetFileName(entry)));
+    }
 
     /// <summary>Matches the name of a setting whose value may contain paths.</summary>
     [GeneratedRegex(@"(file|_dir|command|path)\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

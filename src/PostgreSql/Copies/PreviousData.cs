@@ -7,6 +7,11 @@ namespace Ocf.PostgreSql;
 /// Moves the current data of a copy out of the way before a rewind, a new copy or a restore would destroy it, and later
 /// deletes it or puts it back. Each method can be repeated after a power loss.
 /// </summary>
+/// <remarks>
+/// The rebuild mark is a file that records the stage of such a job until the new data is consistent. Data is moved by
+/// renaming, so it must stay on its mount: <c>Disks.OnSameMountAs</c> returns the given place in the agent's own folder
+/// (its "home") if that is on the same mount, and otherwise a counterpart inside the folder that is being cleared.
+/// </remarks>
 internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
 {
     /// <summary>The folder for data that is kept for the operator.</summary>
@@ -48,6 +53,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         CopyInto(folder, files);
         ServerLog.Write($"the WAL that only this copy has is in {folder}");
 
+        // Returns why the place has no room, or null. What an earlier attempt has copied there needs no more room.
         string? ShortageIn(string place) =>
             Disks.FindShortage((place, files.Sum(Libc.AllocatedBytesOf) - OwnedFiles.Wal(place).Bytes));
     }
@@ -77,7 +83,8 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     }
 
     /// <summary>
-    /// Moves everything that PostgreSQL owns out of the data directory, the WAL folder and the tablespaces.
+    /// Moves everything that PostgreSQL owns out of the data directory, the WAL folder and the tablespaces. Returns the
+    /// rebuild mark that it has written, without the destination.
     /// </summary>
     /// <param name="isMerelyOutdated">
     /// The data is merely outdated, and may be deleted once the new copy is consistent. Any other complete data is
@@ -87,14 +94,16 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     public RebuildMark Clear(bool isMerelyOutdated, string? place = null)
     {
         var mark = RebuildMark.Read(paths);
-        var aside = place ?? NewSetAsidePath;
-        aside = mark switch
+        var newPlace = place ?? NewSetAsidePath;
+        // Where the data goes. An empty path means that it is deleted.
+        var aside = mark switch
         {
-            null => isMerelyOutdated ? paths.InHome($"{Outdated}/{Timestamp}") : aside,
+            null => isMerelyOutdated ? paths.InHome($"{Outdated}/{Timestamp}") : newPlace,
             // An interrupted clearing continues with the same destination.
             { Stage: RebuildStage.Clearing } => mark.Aside,
-            // Unfinished new data has no control file in this folder, so data that has one may be an operator's.
-            { Stage: not RebuildStage.Repairing } when File.Exists(paths.InData("global/pg_control")) => aside,
+            // While new data is being created or copied, its control file is not in this folder. So if there is one,
+            // an operator may have put the data here, and it is kept.
+            { Stage: not RebuildStage.Repairing } when File.Exists(paths.InData("global/pg_control")) => newPlace,
             // The leftovers of an unfinished rebuild have no destination, and are deleted.
             _ => "",
         };
@@ -106,6 +115,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         foreach (var (index, folder) in mark.Tablespaces.Index())
         {
             var files = OwnedFiles.Tablespace(folder, paths);
+            // A folder that only the mark knows has no link, and so no OID.
             var oid = links.FirstOrDefault(each => each.Value == folder).Key;
             Move(files, $"tablespace-{oid ?? $"{index}"}");
         }
@@ -138,6 +148,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     public void PutBack(string place)
     {
         var data = OwnedFiles.Data(Path.Combine(Disks.OnSameMountAs(paths.Data, paths, place), "data"));
+        // PG_VERSION moves last, because the directory counts as a database as soon as it has that file.
         data.Without("PG_VERSION").MoveTo(paths.Data);
         foreach (var (oid, folder) in OwnedFiles.TablespacesOf(paths.Data))
             MoveBack(
@@ -184,7 +195,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
                 OwnedFiles.Wal($"{copy}/wal"), OwnedFiles.Wal($"{copy}/data/pg_wal"), OwnedFiles.Data($"{copy}/data"),
                 .. ServerFiles.ListEntries(copy).Select(each => OwnedFiles.Tablespace(each, paths)),
             ];
-            // A link that was moved there still leads to the folder that now has the new WAL.
+            // Skip symbolic links. A link that was moved there still leads to the folder that now has the new WAL.
             foreach (var part in parts.Where(each => Disks.IsFolder(each.Folder)))
             {
                 part.Delete();

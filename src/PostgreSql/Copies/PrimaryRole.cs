@@ -8,18 +8,29 @@ namespace Ocf.PostgreSql;
 /// Observes a running primary: which standbys stream from it, the WAL position from which its synchronous replication
 /// rule is in force (the barrier), and whether its WAL flushes have stalled.
 /// </summary>
+/// <remarks>
+/// The rule says for which standbys a commit waits; under a rule that is "alone", it waits for none. A new rule takes
+/// effect only once the server's processes have reloaded it. The position flushed at that moment becomes the barrier:
+/// every write that was acknowledged under an earlier rule lies before it.
+/// </remarks>
 internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
 {
     private static readonly TimeSpan CheckpointDelay = TimeSpan.FromSeconds(1);
 
+    /// <summary>
+    /// Runs from the start of the role until the first checkpoint is requested, and then stays at zero.
+    /// </summary>
     private readonly Stopwatch _withoutCheckpoint = Stopwatch.StartNew();
     private readonly Stopwatch _stall = new();
     private ulong _flushed;
+
+    /// <summary>Null until the current rule is known to be in force.</summary>
     private ulong? _barrier;
 
     /// <summary>Whether commits may have waited for no standby since the last barrier.</summary>
     private bool _wasAsynchronous;
 
+    /// <summary>How often somebody else had changed the agent's settings, as of the last observation.</summary>
     private int _overrides = server.OverrideCount;
 
     public CopyDetails Details => new() { StallDuration = _stall.Elapsed };
@@ -31,7 +42,10 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
         _barrier = null;
     }
 
-    /// <param name="isApplied">See <see cref="ManagedServer.TryApply"/>.</param>
+    /// <summary>
+    /// Returns the report <paramref name="copy"/> with the primary's state filled in. <paramref name="isApplied"/> says
+    /// whether the settings are written, and every server process has been signalled to reload them.
+    /// </summary>
     public LocalCopy Observe(LocalCopy copy, bool isApplied)
     {
         // Somebody else has changed the agent's settings, so the rule may not have been in force meanwhile.
@@ -120,9 +134,9 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     private bool IsRuleAppliedBy(List<string[]> senders)
     {
         var synchronousNames = senders.Where(sender => sender[2] == "t").Select(sender => sender[0]);
-        return synchronousNames.All(
-            name => server.Rule.Awaited.Select(ServerSettings.GetApplicationName).Contains(name))
-            && (!_wasAsynchronous || HasCheckpointerReloaded());
+        var areAllAwaited = synchronousNames.All(
+            name => server.Rule.Awaited.Select(ServerSettings.GetApplicationName).Contains(name));
+        return areAllAwaited && (!_wasAsynchronous || HasCheckpointerReloaded());
     }
 
     /// <summary>
@@ -136,6 +150,8 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
                 + "and wait_event in ('CheckpointerMain', 'CheckpointWriteDelay')";
         if (server.Query(sleepingCheckpointer) is not [[var process]]
             || ServerOptions.ParseNumber(process) is not { } id) return false;
+        // The reported wait event may date from before the signal. So make the process go through its main loop once,
+        // and then check again.
         return new ServerProcess(id).TryForceMainLoopPass() && server.Query(sleepingCheckpointer) is [_];
     }
 }

@@ -9,6 +9,12 @@ namespace Ocf.PostgreSql;
 /// Fills the data directory: creates a new database, rewinds a diverged copy, or fetches a new copy from the primary or
 /// a backup. The job has exclusive use of the server while it runs, and may be killed at any point.
 /// </summary>
+/// <remarks>
+/// Before it changes the data, a job writes the rebuild mark, a file that it removes once the new data is consistent.
+/// So a mark at the start means that an earlier attempt was interrupted. PostgreSQL's programs work in staging folders,
+/// whose content is then moved into place. The upstream and the source are both the primary: its address, and the
+/// queries to it.
+/// </remarks>
 internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId self, DataJobSteps work)
 {
     private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(20), RetryDelay = TimeSpan.FromSeconds(1);
@@ -66,11 +72,16 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             throw AbandonRewind(source, "the diverged WAL is not complete");
         Previous.SetWalAside(diverged, end.Timeline, fork);
         if (!TryStopPast(fork)) throw AbandonRewind(source, $"the server does not stop cleanly; see {paths.Log}");
+        // Keep the WAL that has yet to be archived. The queue holds hard links, so those to files that the rewind may
+        // overwrite must become real copies.
         _archiveQueue.EnqueueReady();
         if (!_archiveQueue.IsEmpty) _archiveQueue.BreakHardLinks(source.ListWalNames());
         var waiting = Stopwatch.StartNew();
-        while ((source.FindRefusal() ?? RunRewind(upstream, staged, tablespaces)) is { } failure)
+        while (true)
         {
+            // Each call returns the reason for its failure, or null.
+            var failure = source.FindRefusal() ?? RunRewind(upstream, staged, tablespaces);
+            if (failure is null) break;
             // Only a failure to connect is retried.
             if (!failure.Contains("connection to server") || waiting.Elapsed > ConnectionTimeout)
                 throw AbandonRewind(source, failure);
@@ -108,7 +119,8 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         if (!isResumed)
         {
             if (_data.IsPristine) Previous.SetConfigurationAside();
-            // The WAL of another database would spoil the archive.
+            // Queue the WAL that has yet to be archived, unless it is another database's, which would spoil the
+            // archive.
             if (IsOfAnotherDatabase(upstream)) _archiveQueue.Abandon();
             else _archiveQueue.EnqueueReady();
             Previous.Clear(isMerelyOutdated);
@@ -221,7 +233,9 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         }
     }
 
-    /// <returns>Null if the data was rewound; otherwise the reason why it was left untouched.</returns>
+    /// <summary>
+    /// Runs <c>pg_rewind</c>. Returns null if the data was rewound, and otherwise the reason why it was left untouched.
+    /// </summary>
     private string? RunRewind(UpstreamServer upstream, StagedData staged, Dictionary<string, string> tablespaces)
     {
         var mark = work.WriteMark(RebuildStage.Repairing, tablespaces.Values);
@@ -231,6 +245,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         {
             // pg_rewind makes new files group-readable if the directory is.
             _programs.Run("chmod", $"--reference={paths.Data}", staged.Data);
+            // The copy has diverged, so it counts as a failure if pg_rewind finds nothing to do.
             failure = work.RunWithProgress(
                     "pg_rewind", "--progress", "--no-ensure-shutdown", "-D", staged.Data,
                     $"--source-server={upstream.Connection}")
@@ -273,6 +288,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         // The consistency point may lie just after an idle source's last record, so make it write another.
         source.WriteRecord();
         var fetch = new WalFetch(paths, server.Context.Options, source, work.Cancellation);
+        // The position from which WAL must still be fetched from the archive; null if the primary has the rest.
         var nextLsn = mayNeedArchive ? fetch.Run(BackupLabel.ReadStart(paths.Data).Lsn) : null;
         server.Start(upstream.StreamingConnectionFor(new(self, _data.Id)));
         if (!work.TryReplayUntil(server.IsConsistent, nextLsn is null ? null : FetchMore))

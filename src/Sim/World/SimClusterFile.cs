@@ -11,6 +11,10 @@ namespace Ocf.Sim;
 /// the disk is full or failing, neither the cluster's id nor a revision whose write may be deferred can be written.
 /// Calls that touch files are made one at a time, and have no timeout.
 /// </summary>
+/// <remarks>
+/// The "evidence" is a note beside the cluster file that says to which cluster and generation the machine belongs, and
+/// that outlasts the data directory. A live revision is one that the node applies without restarting its daemon.
+/// </remarks>
 internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, IWorldPart
 {
     private static readonly SpanDistribution NormalLatency = SpanDistribution.Uniform(
@@ -21,13 +25,16 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     private static readonly TimeSpan EvidenceWriteDuration = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan TrialDuration = TimeSpan.FromMilliseconds(1);
 
+    // The calls that hang while the disk has the fault ConfigStall.
     private readonly Queue<ScheduledEvent> _stalledCalls = new();
     private RandomSource? _random;
 
     public NodeId? Owner => node.Id;
 
+    /// <summary>Begins a call. The reply goes to the daemon's <paramref name="component"/>.</summary>
     public void Ask(int component, ConfigurationCall call)
     {
+        // This call has no reply. Outsiders are learners and removed nodes, which the cluster file does not list.
         if (call is ReachOutsiders outsiders)
         {
             node.Program.Outsiders = outsiders.Nodes.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);
@@ -45,7 +52,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             InstallRevision { IsLive: true } => random.Draw(random.Below(8) == 0 ? SlowWriteLatency : NormalLatency),
             _ => random.Draw(NormalLatency),
         };
-        // These calls touch files, so Happen carries them out later, subject to the disk's faults.
+        // These calls touch files, so HandleEvent carries them out later, subject to the disk's faults.
         if (call is InstallRevision or KeepEvidence or PrepareRevision or TryFile or KeyCall)
         {
             world.Simulation.Schedule(duration, new(this, Code: 0, node.IncarnationCount, component, call));
@@ -53,6 +60,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         }
 
         var reply = CreateReply(call);
+        // Parsing a file may have read the meta-data of fence agents. The time for which those hung delays the reply.
         node.Schedule(duration + node.FenceAgents.ConsumeDelay(), NodeInput.Reply, component, reply);
     }
 
@@ -65,6 +73,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     /// </summary>
     public void Provision(SimFile file)
     {
+        // An empty text marks a file that was edited by hand.
         node.Program.File = file.Cluster with { Agreed = new AgreedText(node.Program.File.Agreed.Number, Text: "") };
         node.Keys.InstallKeys(file.KeyFiles);
         if (!node.IsRunning) return;
@@ -93,19 +102,41 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             error = node.Keys.DescribeMissingKey(file);
         }
 
-        if (fault == DiskFaultKind.ConfigStall) _stalledCalls.Enqueue(occurrence);
-        else if (call is KeepEvidence evidence) StoreEvidence(evidence, occurrence);
-        else if (call is KeyCall key)
-            SendReply(occurrence, new KeyReply(call.Id, node.Keys.RunRotationStep(key.Step, error)));
-        else if (call is TryFile) SendReply(occurrence, new FileTried(call.Id, error));
-        else if (call is not InstallRevision install) SendReply(occurrence, new RevisionPrepared(call.Id, error));
-        else if (error != "" && !install.MayWriteLater) SendReply(occurrence, new RevisionInstalled(call.Id, error));
-        else Install(install, occurrence);
+        if (fault == DiskFaultKind.ConfigStall)
+        {
+            _stalledCalls.Enqueue(occurrence);
+            return;
+        }
+
+        switch (call)
+        {
+            case KeepEvidence evidence:
+                StoreEvidence(evidence, occurrence);
+                break;
+            case KeyCall key:
+                SendReply(occurrence, new KeyReply(call.Id, node.Keys.RunRotationStep(key.Step, error)));
+                break;
+            case TryFile:
+                SendReply(occurrence, new FileTried(call.Id, error));
+                break;
+            case InstallRevision install:
+                // With MayWriteLater, the node runs the revision even if it cannot write it now.
+                if (error != "" && !install.MayWriteLater) SendReply(occurrence, new RevisionInstalled(call.Id, error));
+                else Install(install, occurrence);
+                break;
+            default: // PrepareRevision
+                SendReply(occurrence, new RevisionPrepared(call.Id, error));
+                break;
+        }
     }
 
+    /// <summary>Replies to a scheduled call, whose <c>Number</c> is the component that has made it.</summary>
     private void SendReply(in ScheduledEvent call, Reply reply) =>
         node.Schedule(delay: 0, NodeInput.Reply, call.Number, reply);
 
+    /// <summary>
+    /// Makes the node run a revision, at once or by restarting its daemon. A frozen node does so later.
+    /// </summary>
     private void Install(InstallRevision install, in ScheduledEvent occurrence)
     {
         var id = install.Id;
@@ -116,6 +147,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             return;
         }
 
+        // IsNew tells the daemon that it has just learned of the revision. It is set only while this method runs, so
+        // that a later start treats the revision as one that it found on its disk.
         var settledRevision = next with { Agreed = next.Agreed with { IsNew = false } };
         ((SimFile)install.File).OnApplied?.Invoke(settledRevision);
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
@@ -173,6 +206,7 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             return;
         }
 
+        // The node's revision is of another history. The file stays, but no longer counts as an agreed revision.
         node.Program.File = node.Program.File with { Agreed = AgreedText.None };
         node.StopDaemon("drops the revision of another history, and starts again");
         node.StartDaemon();

@@ -18,7 +18,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// </summary>
     public const int MaxWaitingBytes = 32 << 20;
 
-    // The codes of this part's occurrences: a sync has ended, or a write has left the cache of a disk that loses syncs.
+    // The codes of the events that this class schedules: a sync has ended, or a write has left the cache. In these
+    // events the field Incarnation holds _syncGeneration or _cacheGeneration.
     private const int SyncedCode = 0;
     private const int CacheDrainedCode = 1;
 
@@ -33,14 +34,21 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private readonly RandomSource _random;
     private readonly RandomSource _faultRandom;
 
-    // The writes that wait for a sync, and those that the disk has acknowledged although they are not durable.
+    // The writes that wait for a sync, and those that the disk has acknowledged although they are not durable. The
+    // cache is used only under the fault LoseSync.
     private readonly Queue<Pending> _pending = new();
     private readonly Queue<Pending> _cache = new();
     private readonly WireWriter _writer = new();
+
+    // For each start of the daemon: its incarnation, and the ReplacementCount at that time.
     private readonly List<(ulong Incarnation, int Disk)> _starts = [];
+
+    // The durable content.
     private StoreImage _image = new();
     private StoreImage? _snapshot;
     private DiskFaultKind _fault;
+
+    // Under LoseSync: how long a write stays in the cache. Zero means until the fault ends.
     private SpanDistribution _drainDelay;
     private bool _misdirectsNextWrite;
 
@@ -49,8 +57,10 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private long _waitingBytes;
 
     // As in the real store, one slow sync covers all writes that waited for it. Otherwise a backlog would grow without
-    // bound.
+    // bound. This is the _syncGeneration of that sync, and the number of its writes that have yet to complete.
     private (int Attempt, int Left) _batch;
+
+    // Incremented to cancel the scheduled drains of the cache.
     private int _cacheGeneration;
     private bool _isSyncing;
 
@@ -80,6 +90,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _ => "",
     };
 
+    /// <summary>The protocol level in which records are encoded.</summary>
     public int Level
     {
         set => _writer.Level = value;
@@ -135,10 +146,10 @@ internal sealed class SimDisk : IDisk, IWorldPart
             return;
         }
 
-        // After an error the disk stays busy, so no further write is confirmed in this incarnation.
         if (occurrence.Incarnation != _syncGeneration) return;
         if (_fault is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pending.Peek().Change.Length))
         {
+            // _isSyncing stays true, so no further write is confirmed in this incarnation.
             _node.Schedule(delay: 0, NodeInput.StoreFailed, number: 0, $"ends itself: the store failed: {Error}");
             return;
         }
@@ -154,6 +165,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// <summary>Injects a fault, or ends the current one. Data that is already damaged stays damaged.</summary>
     public void SetFault(DiskFaultKind kind, SpanDistribution duration)
     {
+        // These three faults strike once, and leave the lasting fault as it is.
         switch (kind)
         {
             case DiskFaultKind.BitRot:
@@ -223,9 +235,11 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         _syncGeneration++;
         _isSyncing = false;
-        // A planned state is twice the number of kept writes, plus one if the next write is torn.
+        // A planned state is twice the number of kept writes, plus one if the next write is torn. Without a plan, the
+        // number of kept writes is random.
         var isTorn = _fault == DiskFaultKind.Torn || PlannedState % 2 == 1;
-        var keptWrites = PlannedState / 2 ?? _random.Below(_pending.Count + 1);
+        var plannedKeptWrites = PlannedState / 2;
+        var keptWrites = plannedKeptWrites ?? _random.Below(_pending.Count + 1);
         for (var i = 0; i < keptWrites; i++) CompleteWrite(_pending.Dequeue());
         if (isTorn && _pending.TryDequeue(out var torn)) _image.AppendTorn(torn.Change);
         _pending.Clear();
@@ -248,7 +262,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         WriteCount++;
         _pending.Enqueue(new Pending(sequence, change));
-        if (_waitingBytes <= MaxWaitingBytes && _waitingBytes + change.Length > MaxWaitingBytes)
+        var crossesLimit = _waitingBytes <= MaxWaitingBytes && _waitingBytes + change.Length > MaxWaitingBytes;
+        if (crossesLimit)
             _node.Schedule(
                 delay: 0,
                 NodeInput.StoreFailed,
@@ -300,6 +315,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         if (_isSyncing || IsStalled || _pending.Count == 0) return;
         _isSyncing = true;
+        // A write that the last sync covers completes without a further delay.
         var isCovered = _batch.Attempt == _syncGeneration && _batch.Left > 0;
         var newBatchSize = _fault == DiskFaultKind.Slow ? _pending.Count : 1;
         var remaining = isCovered ? _batch.Left : newBatchSize;

@@ -10,32 +10,47 @@ namespace Ocf.Sim;
 /// meta-data, or from a peer, does a node learn that a device fences storage. MODEL: an agent that answers does so at
 /// once, and no agent is ever updated.
 /// </summary>
+/// <remarks>
+/// A device's scope is what it cuts: power or storage. A device counts as a power switch until its agent's meta-data
+/// asks for unfencing. If the meta-data cannot be read, the node keeps retrying, and restarts its daemon if the answer
+/// then shows that the device fences storage.
+/// </remarks>
 internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
 {
     private static readonly long MaxHangTicks = TimeSpan.FromSeconds(10).Ticks;
 
     // The meta-data by agent; null if reading it has failed.
     private readonly Dictionary<string, FenceAbilities?> _metaData = [];
+
+    // The agents whose meta-data could not be read at some time in this process.
     private readonly HashSet<string> _failedAgents = [];
+
+    // The agents that a peer has reported as fencing storage.
     private readonly HashSet<string> _reportedByPeers = [];
 
-    // The agents that the node has stored as fencing storage, and the number of the disk that holds this list.
+    // The agents that the node has stored as fencing storage, and the ReplacementCount of the disk that holds this
+    // list.
     private (int Disk, string[] Agents) _remembered = (0, []);
     private RandomSource? _random;
+
+    // How long agents have hung since the last ConsumeDelay. Hangs overlap, so this is the longest one.
     private long _hangTicks;
     private long _retries;
 
     public NodeId? Owner => node.Id;
 
-    /// <summary>The configuration with which the node would run a cluster file.</summary>
-    /// <param name="running">Null at a start.</param>
+    /// <summary>
+    /// Returns the file with the scope of each device as this node determines it. <paramref name="running"/> is the
+    /// configuration that the daemon runs, or null at its start.
+    /// </summary>
     public ClusterConfiguration ApplyAgentScopes(ClusterConfiguration file, ClusterConfiguration? running)
     {
         var scoped = AgentScopes.ApplyScopes(AsWritten(file), running, device => AgentScopes.ApplyRememberedUnfencing(
             GetAbilities(device, acceptsCachedFailure: true),
-            _remembered.Disk == node.Disk.ReplacementCount && _remembered.Agents.Contains(device.Agent),
+            IsRememberedAsUnfencing(device),
             _reportedByPeers.Contains(device.Agent)));
-        return scoped.Fencing.Select(OriginOf).SequenceEqual(file.Fencing.Select(OriginOf)) ? file : scoped;
+        var isUnchanged = scoped.Fencing.Select(OriginOf).SequenceEqual(file.Fencing.Select(OriginOf));
+        return isUnchanged ? file : scoped;
 
         static ScopeOrigin OriginOf(FencingDevice device) => device.ScopeSource;
     }
@@ -69,7 +84,10 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         world.Simulation.Schedule(NextRetryDelay(), occurrence);
     }
 
-    /// <param name="acceptsCachedFailure">Whether to use the cached result even if it was a failure.</param>
+    /// <summary>
+    /// Returns what the device's agent can do, from the cache or else from its meta-data. A cached failure to read that
+    /// is retried, unless <paramref name="acceptsCachedFailure"/> is set.
+    /// </summary>
     public FenceAbilities GetAbilities(FencingDevice device, bool acceptsCachedFailure)
     {
         if (!_metaData.TryGetValue(device.Agent, out var abilities) || (abilities is null && !acceptsCachedFailure))
@@ -96,6 +114,10 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
         _retries = 0;
     }
 
+    /// <summary>Whether the stored list names the device's agent. The list is lost when the disk is replaced.</summary>
+    private bool IsRememberedAsUnfencing(FencingDevice device) =>
+        _remembered.Disk == node.Disk.ReplacementCount && _remembered.Agents.Contains(device.Agent);
+
     private long NextRetryDelay() => AgentScopes.GetRetryDelay(node.Program.File, _retries++).Ticks;
 
     /// <summary>
@@ -117,6 +139,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
             : device;
     }
 
+    /// <summary>Returns the agent's abilities, or null if an injected fault keeps it from answering.</summary>
     private FenceAbilities? ReadMetaData(FencingDevice device)
     {
         if (world.FenceDevices.Find(device.Id)?.ConsumeFault(node.Id, DeviceFaultKind.NoMetaData) is not { } fault)

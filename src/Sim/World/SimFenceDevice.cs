@@ -8,9 +8,15 @@ namespace Ocf.Sim;
 /// Simulates one fence device, such as a power switch. It serves its queue of sessions one at a time, subject to
 /// injected faults (see <see cref="DeviceFaultKind"/>).
 /// </summary>
+/// <remarks>
+/// A session is one request of a node's fence agent. When it reaches the head of the queue, its fault and duration are
+/// drawn. When that time is over, the device acts and replies. A timeout answers the session at once, but the device
+/// may still act later. To "cut" a node is to take away its power or, for a device that <see cref="LeavesPower"/>, its
+/// storage. A heuristic is a device that only runs a test, and fences nothing.
+/// </remarks>
 internal sealed class SimFenceDevice : IWorldPart
 {
-    // The codes of this part's occurrences.
+    // The codes of the events that this class schedules.
     private const int CompletedCode = 0;
     private const int TimeoutCode = 1;
 
@@ -31,7 +37,8 @@ internal sealed class SimFenceDevice : IWorldPart
     private NodeSet _cutNodes;
     private NodeSet _reportedCut;
 
-    // The nodes that can still write because the disk has no reservation until the first node registers.
+    // A disk with reservations admits only registered nodes, so all its targets start as cut. But it has no reservation
+    // until the first node registers, and until then all can write. These are the targets until that time, then none.
     private NodeSet _unreserved;
 
     public SimFenceDevice(World world, int index)
@@ -57,18 +64,22 @@ internal sealed class SimFenceDevice : IWorldPart
 
     public bool IsHealthy => _faults.Count == 0;
 
+    /// <summary>For a poison pill: the nodes that a fault has kept from registering on its disk.</summary>
     public NodeSet Unregistered => _pillDisk.UnregisteredNodes;
 
+    /// <summary>For a poison pill: the nodes that have ever tried to read its disk.</summary>
     public NodeSet Readers => _pillDisk.Readers;
 
     public bool IsBusy => _queue.Count > 0;
 
+    /// <summary>The scenario's timing and failure rate for this device; null if it gives none.</summary>
     private DeviceModel? Model => _index < _world.Options.Devices.Count ? _world.Options.Devices[_index] : null;
 
     public void Add(DeviceFault fault) => _faults.Add(fault);
 
     public void Remove(DeviceFault fault) => _faults.Remove(fault);
 
+    /// <summary>Whether the node's watchdog driver has a lasting error, that is, one without a limited count.</summary>
     public bool HasBrokenDriver(NodeId node) =>
         _faults.Exists(fault => fault is { Kind: DeviceFaultKind.DriverError, Remaining: null } && fault.Affects(node));
 
@@ -121,6 +132,9 @@ internal sealed class SimFenceDevice : IWorldPart
         if (_queue.Count == 1) StartSession(session);
     }
 
+    /// <summary>
+    /// Abandons the node's sessions. The device may still carry out one that it has already received.
+    /// </summary>
     public void OnRequesterLostPower(NodeId node)
     {
         for (var i = _queue.Count - 1; i >= 0; i--)
@@ -150,9 +164,14 @@ internal sealed class SimFenceDevice : IWorldPart
         else OnSessionTimeout(session);
     }
 
+    /// <summary>
+    /// Returns the newest fault that affects the node's requests, or null. Faults of the agent's meta-data and of a
+    /// watchdog driver are not about requests.
+    /// </summary>
     private DeviceFault? FindFault(NodeId requester) => _faults.FindLast(fault => fault.Affects(requester)
         && fault.Kind is not (DeviceFaultKind.NoMetaData or DeviceFaultKind.DriverError or DeviceFaultKind.DriverSlow));
 
+    /// <summary>Counts one use of a fault with a limited count, and removes it after its last use.</summary>
     private void CountFaultUse(DeviceFault fault)
     {
         if (fault.Remaining is not { } remaining) return;
@@ -161,11 +180,16 @@ internal sealed class SimFenceDevice : IWorldPart
     }
 
     /// <summary>
-    /// Whether the device completes a session although its agent is gone. This is how two nodes with a device each can
-    /// fence each other, unless a delay separates their requests.
+    /// Decides whether the device completes a session although its agent is gone. It does so always under the fault
+    /// <c>Late</c>, and by a coin flip if the request has been sent and does not hang. This is how two nodes with a
+    /// device each can fence each other, unless a delay separates their requests.
     /// </summary>
-    private bool ContinuesWithoutAgent(FenceSession session) => session.Fault == DeviceFaultKind.Late
-        || (session.SentAt <= _world.Simulation.Now && session.Fault != DeviceFaultKind.Hang && !_random.CoinFlip());
+    private bool ContinuesWithoutAgent(FenceSession session)
+    {
+        if (session.Fault == DeviceFaultKind.Late) return true;
+        var hasReachedDevice = session.SentAt is { } sentAt && sentAt <= _world.Simulation.Now;
+        return hasReachedDevice && session.Fault != DeviceFaultKind.Hang && !_random.CoinFlip();
+    }
 
     /// <summary>
     /// Answers a health check. Nothing depends on the answer, so it neither waits for other sessions nor consumes a
@@ -187,11 +211,13 @@ internal sealed class SimFenceDevice : IWorldPart
             reply = new PowerReply(id, PowerOutcome.Failed, "the device reports an error");
         else if (session.Step.Refusal is { } refusal) reply = new PowerReply(id, PowerOutcome.Failed, refusal);
         else reply = new PowerReply(id, state, Reason: "");
-        // MODEL: on every second node, a failing agent exits with 2, which also means "off".
+        // MODEL: on every second node, a failing agent exits with 2. For a status query that code also means "off", so
+        // the reply says that the exit code is its only evidence.
         var failsOnEvenNode = fault == DeviceFaultKind.Error && session.Requester.Id.Index % 2 == 0;
         var isPowerSwitch = !LeavesPower && session.Call.Device is { IsHeuristic: false, IsPoisonPill: false };
         if (failsOnEvenNode && isPowerSwitch && !session.Step.IsStateless)
             reply = new PowerReply(id, PowerOutcome.Off, Reason: "") { IsBareExitCode = true };
+        // A heuristic has no power state to report.
         if (session.Call.Device.IsHeuristic && reply.Outcome == PowerOutcome.Off)
             reply = reply with { Outcome = PowerOutcome.On };
         if (session.Call.Device.IsPoisonPill)
@@ -201,22 +227,26 @@ internal sealed class SimFenceDevice : IWorldPart
         _world.Simulation.Schedule(session.Delay + (isSilent ? session.Call.Timeout : CheckDuration).Ticks, answer);
     }
 
+    /// <summary>
+    /// Decides the fault of the session at the head of the queue, and schedules its end unless it hangs.
+    /// </summary>
     private void StartSession(FenceSession session)
     {
         session.Fault = ConsumeSessionFault(session.Requester.Id, session.Call.Target, out var faultDuration);
-        // MODEL: fence_kdump times out, unless the device has the 'slow' fault and the target is dead. Only then does
-        // it receive the crash kernel's message.
+        // MODEL: fence_kdump waits for a message from the target's crash kernel, and so normally times out. A scenario
+        // simulates a crash dump by giving the device the 'slow' fault. If the target is then dead, the message arrives
+        // after that fault's duration. Any other request to the device is then answered without a fault.
         var isDumping = session.Fault == DeviceFaultKind.Slow && !_world.Nodes[session.Call.Target.Index].HasPower;
         if (session.Call.Device.IsKdump && !isDumping) session.Fault = DeviceFaultKind.Hang;
         else if (session.Call is { Device.IsKdump: true, Action: not PowerAction.Off }) session.Fault = null;
+        // A refusal means that the node will not even run the agent for this request.
         if (session.Step.Refusal is not null) session.Fault = DeviceFaultKind.Error;
         if (session.Fault == DeviceFaultKind.Hang) return;
         var duration = session.Fault switch
         {
             DeviceFaultKind.Slow or DeviceFaultKind.Late => _random.Draw(faultDuration),
             DeviceFaultKind.Error => _random.Draw(ReplyLatency),
-            _ => _random.Draw(
-                (session.Call.Action == PowerAction.Off ? Model?.OffTakes : Model?.StatusTakes) ?? ReplyLatency),
+            _ => _random.Draw(GetNormalDuration(session)),
         };
         var sendDelay = session.Delay
             + (session.Call.Action == PowerAction.Off ? session.Call.Device.AgentDelay.Ticks : 0);
@@ -225,6 +255,16 @@ internal sealed class SimFenceDevice : IWorldPart
             sendDelay + duration, new ScheduledEvent(this, CompletedCode, Incarnation: 0, Number: 0, session));
     }
 
+    private SpanDistribution GetNormalDuration(FenceSession session)
+    {
+        var modelledDuration = session.Call.Action == PowerAction.Off ? Model?.OffTakes : Model?.StatusTakes;
+        return modelledDuration ?? ReplyLatency;
+    }
+
+    /// <summary>
+    /// Returns the fault of a session: an injected one, or else an error drawn with the model's failure rate. Returns
+    /// null for none.
+    /// </summary>
     private DeviceFaultKind? ConsumeSessionFault(NodeId requester, NodeId target, out SpanDistribution faultDuration)
     {
         faultDuration = ReplyLatency;
@@ -233,6 +273,8 @@ internal sealed class SimFenceDevice : IWorldPart
                 ? DeviceFaultKind.Error
                 : null;
         faultDuration = fault.Duration;
+        // BoardDead is a management board that draws its power from its machine. It stays powered if it has switched
+        // that machine off itself.
         var isBoardPowered = _world.Nodes[target.Index].HasPower || _cutNodes.Contains(target);
         if (fault.Kind == DeviceFaultKind.BoardDead && isBoardPowered) return null;
         CountFaultUse(fault);
@@ -252,6 +294,7 @@ internal sealed class SimFenceDevice : IWorldPart
         var target = _world.Nodes[session.Fault == DeviceFaultKind.WrongOutlet
             ? MiswiredNodeFor(requestedTarget).Index
             : requestedTarget.Index];
+        // A node that is fenced from the storage cannot fence another.
         if (LeavesPower && session.Call.Action == PowerAction.Off && HasCut(session.Requester.Id))
             session.Fault = DeviceFaultKind.Error;
         if (session.Fault is not (DeviceFaultKind.Error or DeviceFaultKind.Lie)) ApplyAction(session, target);
@@ -307,6 +350,7 @@ internal sealed class SimFenceDevice : IWorldPart
         }
     }
 
+    /// <summary>Revokes or restores the target's access to the storage.</summary>
     private void ChangeStorage(FenceSession session, NodeId target)
     {
         var hadAccess = !HasCut(target);
@@ -315,6 +359,7 @@ internal sealed class SimFenceDevice : IWorldPart
         var hasAccess = !HasCut(target);
         if (hasAccess == hadAccess) return;
         _world.Truth.OnStorageAccessChanged(target, _index, !hadAccess);
+        // The first change creates the reservation, which locks out all other nodes that have not registered.
         foreach (var other in _unreserved - target) _world.Truth.RefreshStoragePaths(other);
         _unreserved = NodeSet.Empty;
         var cutKind = target == session.Call.Target ? FencingKind.Cut : FencingKind.CutInstead;
@@ -355,6 +400,7 @@ internal sealed class SimFenceDevice : IWorldPart
         _world.Simulation.Schedule(_random.Draw(ReplyLatency), answer);
     }
 
+    /// <summary>Records in the ground truth what the device has told the requester.</summary>
     private void ReportOutcome(FenceSession session, PowerOutcome outcome)
     {
         if (session.Call.Action == PowerAction.Off)

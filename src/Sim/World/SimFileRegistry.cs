@@ -8,15 +8,24 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>A cluster file that an operator or a node of the run has written.</summary>
+/// <param name="Content">Stands for the file's bytes: its index in the registry.</param>
+/// <param name="Text">Stands for the packed file: the same index, padded to the simulated length.</param>
+/// <param name="Cluster">The configuration that the file describes.</param>
+/// <param name="Recipe">What the file was built from.</param>
 /// <param name="OnApplied">Called whenever a node applies it, with its revision.</param>
 internal sealed record SimFile(
     Payload Content, string Text, ClusterConfiguration Cluster, FileRecipe Recipe,
     Action<ClusterConfiguration>? OnApplied) : ParsedFile(Content, Text, Cluster);
 
-/// <summary>The ingredients from which a simulated cluster file is built.</summary>
+/// <summary>
+/// The ingredients from which a simulated cluster file is built. They are applied to the scenario's cluster in this
+/// order: the operator's edits, then the change, then the commands that add and remove nodes.
+/// </summary>
 /// <param name="Edited">The cluster of the scenario with the edits in that file.</param>
-/// <param name="Removed">The nodes that commands have removed since, or before.</param>
-/// <param name="Added">The nodes that the change lacks, and that commands have added since.</param>
+/// <param name="Change">What a step of the scenario has changed besides, such as leaving some nodes out.</param>
+/// <param name="Keys">The names of the key files: the current key, then the previous one during a rotation.</param>
+/// <param name="Removed">The nodes that commands have removed, before or after the change.</param>
+/// <param name="Added">The nodes that the change leaves out, and that commands have added since.</param>
 internal sealed record FileRecipe(
     ClusterConfiguration Edited, ClusterChange Change, IReadOnlyList<string> Keys, NodeSet Removed = default,
     NodeSet Added = default)
@@ -27,8 +36,10 @@ internal sealed record FileRecipe(
     public ClusterConfiguration BuildConfiguration()
     {
         var change = Change with { Absent = (Change.Absent | Removed) - Added };
-        if (!(Removed | Added).Overlaps(Edited.MemberNodes)) return change.AppliedTo(Edited);
+        var haveCommandsChangedMembers = (Removed | Added).Overlaps(Edited.MemberNodes);
+        if (!haveCommandsChangedMembers) return change.AppliedTo(Edited);
         var withoutTwoNode = (change with { IsTwoNode = false }).AppliedTo(Edited);
+        // two-node needs two members with one vote each, no zones or other quorum rules, and shared fence devices.
         var isPair = withoutTwoNode is { MemberNodes.Count: 2, Quorum.HasRules: false, Properties.FencingEnabled: true }
             && withoutTwoNode.MemberNodes
                 .Where(node => withoutTwoNode.Nodes[node.Index] is not { Votes: 1, Zone: "" }).IsEmpty
@@ -49,6 +60,8 @@ internal sealed record FileRecipe(
 internal sealed class SimFileRegistry(ClusterConfiguration initialCluster)
 {
     private readonly List<SimFile> _files = [];
+
+    // The results of Edit, so that the same edit always gives the same file.
     private readonly Dictionary<FileRecipe, SimFile> _filesByRecipe = [];
     private readonly FileRecipe _initialRecipe = new(initialCluster, new ClusterChange(), SimKeys.InitialKeys);
 
@@ -58,7 +71,10 @@ internal sealed class SimFileRegistry(ClusterConfiguration initialCluster)
     public SimFile Add(FileRecipe recipe) =>
         Add(recipe.BuildConfiguration(), recipe, next => OnApplied?.Invoke(next, recipe), recipe.Change.CommentBytes);
 
-    /// <param name="length">The packed length of the file; zero for a short one.</param>
+    /// <summary>
+    /// Adds a file with the given configuration. <paramref name="length"/> is its packed length, or zero for a short
+    /// file.
+    /// </summary>
     public SimFile Add(
         ClusterConfiguration cluster, FileRecipe recipe, Action<ClusterConfiguration>? onApplied = null, int length = 0)
     {
@@ -68,8 +84,12 @@ internal sealed class SimFileRegistry(ClusterConfiguration initialCluster)
         return _files[^1];
     }
 
+    /// <summary>
+    /// Returns the recipe of a revision. One that is not in the registry has that of the initial cluster.
+    /// </summary>
     public FileRecipe RecipeOf(ClusterConfiguration revision) => Find(revision.Agreed.Text)?.Recipe ?? _initialRecipe;
 
+    /// <summary>Carries out a node's edit of a file, which adds a node, removes one, or changes the keys.</summary>
     public FileEdited Edit(EditFile call)
     {
         if (Find(call.Content) is not { } file)

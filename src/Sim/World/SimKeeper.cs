@@ -9,6 +9,12 @@ namespace Ocf.Sim;
 /// Simulates the keeper process that manages one copy of a database while its instance runs. Like the real keeper, it
 /// leaves all decisions to <see cref="CopyRules"/>. A step takes effect some time after it was decided.
 /// </summary>
+/// <remarks>
+/// The keeper runs a loop on one timer. At each wake-up it executes the pending step, publishes a report of its copy to
+/// the cluster, asks the rules for the next step, and sets the timer to the duration of that step. The "record" is the
+/// database's entry in the replicated state, which names the elected primary and the current procedure, such as a
+/// restore.
+/// </remarks>
 internal sealed class SimKeeper(World world, SimReplication replication, NodeId id, int resource, RandomSource random)
     : IWorldPart
 {
@@ -19,20 +25,36 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     private readonly ElectionStallDetector _election = new();
     private SimKeeperConnection? _connection;
+
+    // The step that is executed at the next wake-up, and the record on which it was decided.
     private CopyStep? _pendingStep;
     private DatabaseRecord _recordAtDecision = DatabaseRecord.None;
+
+    // Ends the agent's promote action with an exit code; null if no such action waits.
     private Action<int>? _onPromoted;
+
+    // When the promotion was requested or, once it is done, when the server became the primary.
     private Instant _promotionStageAt;
     private Instant _publishedAt;
 
     // The id of the promotion that the agent has requested; zero if there is none.
     private ulong _promotionId;
+
+    // Whether a write of the record is under way, and the record's revision before that write.
+    private bool _isCommitting;
     private ulong _revisionBeforeCommit;
+
+    // How often the server was killed since it last streamed or served as the primary.
     private int _killCount;
     private long _timerGeneration;
+
+    // The time limit of the start action; zero once the cluster has a current report of the copy.
     private long _startEndsAtMs;
-    private bool _isCommitting;
+
+    // Whether, at the last write of the record, an operator had forced this node's promotion.
     private bool _isForced;
+
+    // The procedure's round as last seen, a number that identifies the procedure and its stage; zero for none.
     private ulong _round;
 
     public SimNode Node => world.Nodes[id.Index];
@@ -59,6 +81,7 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     private Resource Definition => world.Configuration.Resources[resource];
 
+    /// <summary>Whether the rules would let this copy be promoted, given the nodes on which an instance runs.</summary>
     public bool IsEligible(NodeSet running) => Settings is { } settings && _connection?.State is { } state
         && Succession.GetPromotionScore(state, settings.GetAllowedNodes(Node.Program.File), running & Members, id) >= 0;
 
@@ -76,6 +99,7 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         if (Settings is null) return;
         replication.Refresh();
         _promotionId = 0;
+        // A promotion that the stop interrupts may have reached the server already.
         if (_pendingStep is CopyStep.Promote or CopyStep.Resume && random.CoinFlip()) Promote(_pendingStep);
         StopServer(isClean);
         Server.Worker.ClearMemory();
@@ -88,7 +112,9 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         CompletePromotion(AgentVerdict.NotRunning);
     }
 
-    /// <param name="onPromoted">Gets the exit code of the action.</param>
+    /// <summary>
+    /// Requests a promotion for the agent. <paramref name="onPromoted"/> gets the action's exit code.
+    /// </summary>
     public void BeginPromotion(Action<int> onPromoted)
     {
         _onPromoted = onPromoted;
@@ -148,7 +174,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     private void DecideNextStep(DatabaseSettings settings)
     {
-        if (_connection is not { HasEnded: false } && Node.IsRunning)
+        var needsConnection = _connection is not { HasEnded: false };
+        if (needsConnection && Node.IsRunning)
         {
             _connection = new SimKeeperConnection(Node, Definition.Id, Wake);
             _connection.Open();
@@ -159,30 +186,41 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         // A commit is over once the record has a new revision.
         _isCommitting &= input.State is null || input.State.Revision == _revisionBeforeCommit;
         PublishReport(input);
+        TrackProcedureStage();
+        var step = world.Options.CopyRules(_election.Observe(input));
+        if (step is CopyStep.Commit { Record: var next } && input.State is { } state) Commit(state, next);
+        if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting)
+            MarkLaggedWritesSafe(settings);
+        // A commit has been sent above and a wait needs no action, so neither becomes the pending step.
+        _pendingStep = step is CopyStep.Wait or CopyStep.Commit ? null : step;
+        _recordAtDecision = input.State?.Record ?? _recordAtDecision;
+        ScheduleWakeUp(DrawWakeUpDelayMs(step));
+    }
+
+    /// <summary>Tells the oracle when the procedure has a new stage, or is in one that stops this primary.</summary>
+    private void TrackProcedureStage()
+    {
         if (Procedure is { } procedure)
         {
             var mustStopPrimary =
                 Server.IsPrimary && procedure.Stage is DatabaseStage.Switching or DatabaseStage.Stopping;
             if (procedure.Round != _round || mustStopPrimary) replication.OnProcedureStageSeen(procedure);
         }
+
         _round = Procedure?.Round ?? 0;
-        var step = world.Options.CopyRules(_election.Observe(input));
-        if (step is CopyStep.Commit { Record: var next } && input.State is { } state) Commit(state, next);
-        if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting)
-            MarkLaggedWritesSafe(settings);
-        _pendingStep = step is CopyStep.Wait or CopyStep.Commit ? null : step;
-        _recordAtDecision = input.State?.Record ?? _recordAtDecision;
-        ScheduleWakeUp(step switch
-        {
-            CopyStep.Wait wait when wait.IsUrgent || Server.IsAboutToChange => UrgentPollMs,
-            CopyStep.Wait or CopyStep.Commit => PollMs,
-            CopyStep.Create => random.Between(300, 1000),
-            CopyStep.Promote or CopyStep.Resume =>
-                random.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
-                / TimeSpan.TicksPerMillisecond,
-            _ => random.Between(1, 20),
-        });
     }
+
+    /// <summary>Returns the time until the next poll, or else the time that the step takes.</summary>
+    private long DrawWakeUpDelayMs(CopyStep step) => step switch
+    {
+        CopyStep.Wait wait when wait.IsUrgent || Server.IsAboutToChange => UrgentPollMs,
+        CopyStep.Wait or CopyStep.Commit => PollMs,
+        CopyStep.Create => random.Between(300, 1000),
+        CopyStep.Promote or CopyStep.Resume =>
+            random.Draw(world.Options.Agents.Of(Definition.Agent).Of(AgentAction.Promote))
+            / TimeSpan.TicksPerMillisecond,
+        _ => random.Between(1, 20),
+    };
 
     private CopyInput BuildInput(DatabaseSettings settings) => new(
         settings, id, settings.GetAllowedNodes(Node.Program.File), Members, _connection?.State, Server.BuildReport(),
@@ -205,6 +243,7 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         var isNew =
             report.NeedsPublishing(input.State?.ReportOf(id), isQuiet ? TimeSpan.Zero : Node.Now - _publishedAt);
         if (isNew && _connection?.TryPublish(report) == true) _publishedAt = Node.Now;
+        // The cluster has the current report of a server that has finished starting, so the start action may end.
         if (!isNew && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
     }
 
@@ -218,8 +257,9 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     }
 
     /// <summary>
-    /// Marks asynchronous writes beyond the lag limit as safe. A primary that leaves the record unchanged thereby
-    /// asserts that each near standby is within that limit.
+    /// Marks the asynchronous writes that are older than the lag limit as protected: no failover may lose them. The
+    /// record lists the "near" standbys, those within that limit. So a primary that leaves the record unchanged asserts
+    /// that they have all such writes.
     /// </summary>
     private void MarkLaggedWritesSafe(DatabaseSettings settings)
     {

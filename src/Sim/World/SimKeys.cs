@@ -20,7 +20,8 @@ internal sealed class SimKeys(World world, SimNode node)
     public IReadOnlyList<string> InUse { get; set; } = InitialKeys;
 
     /// <summary>
-    /// The key for envelopes. It depends on the incarnation, so an envelope opens only in the one that it was made for.
+    /// The key to which a new cluster key is encrypted for this node, in an "envelope". It depends on the incarnation,
+    /// so an envelope opens only in the one that it was made for. MODEL: the envelope is simply this key.
     /// </summary>
     private Payload PublicKey => new(BitConverter.GetBytes(node.IncarnationCount));
 
@@ -36,6 +37,9 @@ internal sealed class SimKeys(World world, SimNode node)
             || (RetiredKeyMessageFilter.MaySend(message) && sender.Keys.HasRetiredKeyOf(node));
     }
 
+    /// <summary>
+    /// Reads a key file that the machine has but no longer uses. For any other file the content is empty.
+    /// </summary>
     public RetiredKeyRead ReadRetiredKeyFile(ReadRetiredKey call) =>
         new(call.Id, Has(call.File) && !InUse.Contains(call.File) ? ContentOf(call.File) : default);
 
@@ -46,11 +50,16 @@ internal sealed class SimKeys(World world, SimNode node)
         _storedKeys.AddRange(keys);
     }
 
-    /// <returns>The reason why a key of the file is unavailable; empty if the machine has them all.</returns>
+    /// <summary>
+    /// Returns why a key of the file is unavailable; empty if the machine has them all, or for no file.
+    /// </summary>
     public string DescribeMissingKey(ParsedFile? file) =>
         file?.KeyFiles.FirstOrDefault(key => !Has(key)) is { } missing ? $"{missing}: there is no key file" : "";
 
-    /// <summary>Returns the peers that cannot prove that they have the given key of this node.</summary>
+    /// <summary>
+    /// Returns the peers that cannot prove that they have one of this node's keys, given by its index in
+    /// <see cref="InUse"/>.
+    /// </summary>
     public NodeSet FindPeersWithoutKey(int keyIndex) => (node.Program.File.AllNodes - node.Id).Where(peer =>
     {
         var other = world.Nodes[peer.Index];
@@ -58,10 +67,16 @@ internal sealed class SimKeys(World world, SimNode node)
         return !isReachable || !other.Keys.InUse.Contains(InUse.ElementAtOrDefault(keyIndex));
     });
 
-    public KeyMade CreateKey(MakeKey call) =>
-        new(call.Id, $"{call.Revision}.{node.Id.Index}.{++_createdKeyCount}.key", call.Receivers);
+    public KeyMade CreateKey(MakeKey call)
+    {
+        _createdKeyCount++;
+        return new(call.Id, $"{call.Revision}.{node.Id.Index}.{_createdKeyCount}.key", call.Receivers);
+    }
 
-    /// <param name="error">Why the machine cannot write its files; else empty.</param>
+    /// <summary>
+    /// Carries out one step of a key rotation. <paramref name="error"/> is why the machine cannot write its files, or
+    /// empty.
+    /// </summary>
     public KeyResult RunRotationStep(KeyStep step, string error)
     {
         if (step.Action != KeyAction.Inspect && error != "") return new KeyResult(error, Arbiters: []);
@@ -75,6 +90,9 @@ internal sealed class SimKeys(World world, SimNode node)
 
     private static Payload ContentOf(string key) => new(System.Text.Encoding.UTF8.GetBytes(key));
 
+    /// <summary>
+    /// Whether that node has been removed, and this one has kept a key that the removed node still uses.
+    /// </summary>
     private bool HasRetiredKeyOf(SimNode removed) => !node.Program.File.AllNodes.Contains(removed.Id)
         && node.Program.RetiredKeys.Any(
             each => each.Node == removed.Id && removed.Keys.InUse.Select(ContentOf).Contains(each.Key));

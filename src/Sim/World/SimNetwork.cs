@@ -12,6 +12,10 @@ namespace Ocf.Sim;
 /// (<see cref="SimWire"/>). Every message is encoded once for all its receivers; <see cref="PrepareReceivedCopy"/>
 /// decides when they get a decoded copy.
 /// </summary>
+/// <remarks>
+/// The class also tells the checkers which node is to blame for a faulty link. A "bad" link has any fault at all. A
+/// "poor" link has one that is obvious: it is cut, or its losses, size limit or jitter are severe.
+/// </remarks>
 internal sealed class SimNetwork
 {
     /// <summary>A reordered packet is delayed further, by up to this multiple of its ordinary latency.</summary>
@@ -25,10 +29,16 @@ internal sealed class SimNetwork
 
     private readonly World _world;
     private readonly int _nodeCount;
+
+    // By sender and receiver, at the index sender * _nodeCount + receiver.
     private readonly SimLink[] _links;
+
+    // So that a message that is sent again is not encoded again.
     private readonly EncodedMessage[] _lastEncodedBySender;
     private readonly WireWriter _writer = new();
     private int[] _encodedCountByTag = new int[WireForm.FamilySize];
+
+    // The message whose bytes _writer holds.
     private Message? _messageInWriter;
     private NodeSet _unplugged;
 
@@ -73,6 +83,7 @@ internal sealed class SimNetwork
     public void SendPortClosed(NodeId machine, NodeId sender)
     {
         var link = _links[machine.Index * _world.Configuration.Nodes.Count + sender.Index];
+        // A cut link carries this reply only if the cut consists of this very machine rejecting the packets.
         var isBlocked = link.IsCut && link.State.RejectingNodes != NodeSet.Of(machine);
         if (isBlocked || link.RandomSource.Happens(link.Quality.Loss)) return;
         foreach (var loss in link.State.Losses)
@@ -102,9 +113,10 @@ internal sealed class SimNetwork
     public bool IsLinkHealthy(NodeId left, NodeId right) => Cables.AreHealthy(left, right);
 
     /// <summary>
-    /// Whether the node is not to blame for any link fault. It and the running nodes to which it has healthy links must
-    /// have a majority of the votes, and each of its bad links must lead to a node with more poor links. A link that is
-    /// down may be blamed on either end.
+    /// Whether the node is not to blame for any link fault. That needs two things. The node and the running nodes to
+    /// which it has healthy links have a majority of the votes. And each of its bad links leads to a peer that has more
+    /// poor links than the node has bad ones, and so is the likelier cause. A link that is down may be blamed on either
+    /// end.
     /// </summary>
     public bool HasGoodLinks(NodeId node)
     {
@@ -124,6 +136,7 @@ internal sealed class SimNetwork
 
     /// <summary>
     /// Returns the peers on the node's bad links that look worse than the node only because of losses below 50 %.
+    /// Without those losses, such a peer has no more faulty links than the node, so either end may be to blame.
     /// </summary>
     public NodeSet FindIndistinguishablePeers(NodeId node)
     {
@@ -139,6 +152,7 @@ internal sealed class SimNetwork
         _unplugged = Cables.Unplugged;
         foreach (var node in (before - _unplugged) | (_unplugged - before))
         {
+            // A node that was unplugged before has just been plugged in.
             var change = new CarrierChanged(IsUp: before.Contains(node));
             _world.Nodes[node.Index].Schedule(delay: 0, NodeInput.Command, number: 0, change);
         }
@@ -163,16 +177,20 @@ internal sealed class SimNetwork
         if (_world.Configuration.Quorum is { HasRules: true } or { Witness: not null }) return false;
         var others = (_world.Configuration.MemberNodes - node).Where(other => _world.Nodes[other.Index].IsHealthy);
         if (others.Count < 2 || !VoteMajority.IsHeldBy(others, _world.Configuration)) return false;
+        // The node is alone in a split if it is cut from all the others, and they have healthy links among themselves.
         foreach (var other in others)
-            if (!AreCutUntilRepaired(node, other)
-                || !(others - other).Where(peer => !IsLinkHealthy(other, peer)).IsEmpty)
-                return false;
+        {
+            if (!AreCutUntilRepaired(node, other)) return false;
+            var peersOnFaultyLinks = (others - other).Where(peer => !IsLinkHealthy(other, peer));
+            if (!peersOnFaultyLinks.IsEmpty) return false;
+        }
+
         return true;
     }
 
     /// <summary>
     /// Counts the node's links that have an obvious fault. A slight loss does not count if the link to the peer has a
-    /// greater one (a-slight-loss-does-not-tell-which-end-of-a-bad-link-is-at-fault).
+    /// greater one (see the scenario a-slight-loss-does-not-tell-which-end-of-a-bad-link-is-at-fault).
     /// </summary>
     private int CountPoorLinks(NodeId node, NodeId peer)
     {
@@ -207,8 +225,10 @@ internal sealed class SimNetwork
     {
         if (level < ProtocolLevel.Newest) return DecodeFromWriter(message);
         if (message.Tag >= _encodedCountByTag.Length) Array.Resize(ref _encodedCountByTag, 2 * message.Tag);
-        var count = _encodedCountByTag[message.Tag]++;
-        if (count >= DecodeSampleInterval && count % DecodeSampleInterval > 0) return message;
+        var count = _encodedCountByTag[message.Tag];
+        _encodedCountByTag[message.Tag]++;
+        var isSampled = count < DecodeSampleInterval || count % DecodeSampleInterval == 0;
+        if (!isSampled) return message;
         var copy = DecodeFromWriter(message);
         Invariant.That(copy.Equals(message));
         return copy;
@@ -236,12 +256,15 @@ internal sealed class SimNetwork
         var random = link.RandomSourceFor(sent.Original);
         var quality = link.Quality;
         long wireDelay = 0;
-        var isBlocked =
-            link.IsCut || (link.Wire is { } wire && !TryTransmit(from, wire, quality, sent.Original, out wireDelay));
+        var isBlocked = link.IsCut;
+        // A link has a wire only if it has faults that depend on a packet's size or bits.
+        if (!isBlocked && link.Wire is { } wire)
+            isBlocked = !TryTransmit(from, wire, quality, sent.Original, out wireDelay);
         if (isBlocked || DrawLoss(random, link, quality, sent.Original))
         {
             LostCount++;
             _world.Simulation.Recorder?.RecordLostPacket(from, to, sent.Copy, link.IsCut);
+            // A machine that rejects packets answers as if its port were closed.
             if (link.IsCut && link.State.RejectingNodes == NodeSet.Of(to) && _world.Nodes[to.Index].HasBooted)
                 SendPortClosed(to, from);
             return;

@@ -23,9 +23,16 @@ internal sealed class SimNode : IWorldPart, IClock
 
     // How often the daemon has left the cluster with all resources stopped, which counts like a boot.
     private int _departures;
+
+    // If peers have refused the last incarnation: the higher number that they remember, which the next must exceed.
+    // Otherwise zero.
     private ulong _refusedUpTo;
     private bool _isRestarting;
+
+    // Whether the daemon has left for lack of disk space, and restarts only once there is space again.
     private bool _awaitsSpace;
+
+    // Runs the daemon's components; null while the daemon does not run.
     private NodeHost? _host;
 
     public SimNode(World world, NodeId id)
@@ -74,6 +81,7 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>The components of its present incarnation; null while its daemon does not run.</summary>
     public Stack? Stack => _host?.Stack;
 
+    /// <summary>What is installed on the machine, such as its cluster file and its release's protocol levels.</summary>
     public SimInstallation Program { get; }
 
     public bool HasPower { get; private set; }
@@ -91,7 +99,10 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public bool IsRunning => _host is not null;
 
-    /// <summary>Zero while its daemon does not run.</summary>
+    /// <summary>
+    /// The incarnation number that the daemon itself uses; zero while it does not run. The simulator's own numbering is
+    /// <see cref="IncarnationCount"/>.
+    /// </summary>
     public ulong Incarnation => _host?.Incarnation ?? 0;
 
     /// <summary>Whether the machine has power and has finished booting, whether or not the daemon runs.</summary>
@@ -155,25 +166,19 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         if (occurrence.Code == NodeInput.Boot)
         {
-            if (occurrence.Incarnation != PowerGeneration || !HasPower) return;
-            if (_awaitsSpace && !Disk.Space.Measurement.AllowsReturn)
-            {
-                _world.Simulation.Schedule(DiskMeasured.Interval.Ticks, occurrence);
-                return;
-            }
-
-            HasBooted = true;
-            _isRestarting = false;
-            StartDaemon();
+            OnStartDue(occurrence);
             return;
         }
 
-        if (_host is null && occurrence.Code == NodeInput.Message && HasBooted && !IsSuspended)
+        var isPacket = occurrence.Code == NodeInput.Message;
+        // Without a daemon, the kernel answers a packet. Number is the index of the sender.
+        if (_host is null && isPacket && HasBooted && !IsSuspended)
             _world.Network.SendPortClosed(Id, new NodeId((byte)occurrence.Number));
-        var isStale = occurrence.Code != NodeInput.Message && occurrence.Incarnation != IncarnationCount;
+        var isStale = !isPacket && occurrence.Incarnation != IncarnationCount;
         if (_host is null || isStale) return;
+        // A suspended machine loses its packets. Any other input that has to wait is queued.
         if (_inbox.CanHandleImmediately) Handle(_host, occurrence);
-        else if (!IsSuspended || occurrence.Code != NodeInput.Message) _inbox.Add(occurrence);
+        else if (!IsSuspended || !isPacket) _inbox.Add(occurrence);
     }
 
     public void PowerOn() => PowerOn(_world.Options.BootTime);
@@ -209,6 +214,7 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         if (!HasPower || IsRunning || _suspension.TryDefer(StartDaemon)) return;
         Program.File = FenceAgents.ApplyAgentScopes(Program.StaleFileOnDisk ?? Program.File, running: null);
+        // If reading a fence agent's meta-data has hung, the daemon starts that much later.
         var delay = FenceAgents.ConsumeDelay();
         if (delay > 0)
         {
@@ -376,6 +382,24 @@ internal sealed class SimNode : IWorldPart, IClock
         _host?.Halt("dies in the middle of a step");
     }
 
+    /// <summary>
+    /// Starts the daemon at the end of a boot, or for a scheduled restart. The event's <c>Incarnation</c> holds the
+    /// <see cref="PowerGeneration"/>, so that a loss of power cancels it.
+    /// </summary>
+    private void OnStartDue(in ScheduledEvent occurrence)
+    {
+        if (occurrence.Incarnation != PowerGeneration || !HasPower) return;
+        if (_awaitsSpace && !Disk.Space.Measurement.AllowsReturn)
+        {
+            _world.Simulation.Schedule(DiskMeasured.Interval.Ticks, occurrence);
+            return;
+        }
+
+        HasBooted = true;
+        _isRestarting = false;
+        StartDaemon();
+    }
+
     private void ScheduleDaemonStart(long delay)
     {
         _isRestarting = true;
@@ -384,6 +408,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
     private void Handle(NodeHost host, in ScheduledEvent occurrence)
     {
+        // A timer's event uses its Digest field for the time at which it is due.
         Digest = occurrence.Code == NodeInput.Timer ? 0 : occurrence.Digest;
         Program.Deliver(host, occurrence);
         EndIfHalted(host);
@@ -393,10 +418,12 @@ internal sealed class SimNode : IWorldPart, IClock
     // planned crash interrupts a step.
     private void EndIfHalted(NodeHost host)
     {
+        // The incarnation may already have ended while the input was handled.
         if (_host != host) return;
         if (HasLeft)
         {
             var detaches = Departure is { Detaches: true };
+            // Unless the departure says otherwise, nothing runs on the node afterwards, which counts like a boot.
             var endsBoot = Departure is not { EndsBoot: false };
             EndIncarnation(detaches ? "detaches, and leaves its resources running" : "leaves the cluster");
             _world.CoverageCounter.Coverage.Count(HostingProbes.Left);

@@ -16,6 +16,7 @@ namespace Ocf.Sim;
 /// </remarks>
 internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, SimDatabase database)
 {
+    // The values of the data status.
     private const string Latest = "LATEST";
     private const string Synchronous = "STREAMING|SYNC";
     private const string Asynchronous = "STREAMING|ASYNC";
@@ -40,9 +41,13 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     /// <summary>
     /// Whether this copy was added after the first promotion and has not streamed since. Its data is then unknown.
     /// </summary>
-    public bool HasUnknownStatus => ReadAttribute(StatusAttributeOf(node.Id)) is null
-        && !world.Configuration.AllNodes
-            .Where(other => ReadAttribute(StatusAttributeOf(other)) is not (null or Disconnected)).IsEmpty;
+    public bool HasUnknownStatus => ReadAttribute(StatusAttributeOf(node.Id)) is null && HasAnyCopyLiveStatus;
+
+    /// <summary>
+    /// Whether some copy is recorded as the primary or as streaming, so that there has been a promotion.
+    /// </summary>
+    private bool HasAnyCopyLiveStatus => !world.Configuration.AllNodes
+        .Where(other => ReadAttribute(StatusAttributeOf(other)) is not (null or Disconnected)).IsEmpty;
 
     /// <summary>
     /// The nodes that this node believes present. A quorate node without a view is a remote node, and assumes all.
@@ -74,6 +79,10 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
             yield return change;
     }
 
+    /// <summary>
+    /// Returns the attributes to write after an action. The sequence is lazy: the code after each <c>yield</c> runs
+    /// only once that write has been answered, and so sees the state at that later time.
+    /// </summary>
     private IEnumerable<AttributeValue> ChangesAfter(AgentCall call)
     {
         var isActive = world.Truth.IsActive(resource, node.Id);
@@ -98,8 +107,9 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     }
 
     /// <summary>
-    /// Updates a standby's status and score. Commits begin to wait for the standby before it is marked as fit, and stop
-    /// only after that mark is removed.
+    /// Updates a standby's status and score. The successors are the standbys that may take over, and with synchronous
+    /// replication those that commits wait for. Commits begin to wait for the standby before it is marked as fit, and
+    /// stop only after that mark is removed.
     /// </summary>
     private IEnumerable<AttributeValue> UpdateStandby(NodeId standby)
     {
@@ -107,13 +117,15 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         var successors = database.SuccessorsOf(node.Id);
         if (!database.StreamingFrom(node.Id).Contains(standby))
         {
-            // An earlier write may still be under way, so the local copy proves nothing.
+            // For a successor, write the status even if the local copy of the attributes already shows it. An earlier
+            // write of another value may still be under way, so that copy proves nothing.
             if (successors.Contains(standby)) yield return new(StatusAttributeOf(standby), Disconnected);
             foreach (var change in SetStatusAndScore(standby, Disconnected, NoScore)) yield return change;
             database.SetSuccessors(node.Id, database.SuccessorsOf(node.Id) - standby);
             yield break;
         }
 
+        // With synchronous replication, only one standby is synchronous: this one, unless another is already.
         var isSynchronous = database.IsSynchronous && (successors - standby).IsEmpty;
         if (isSynchronous || !database.IsSynchronous) database.SetSuccessors(node.Id, successors + standby);
         // Of several asynchronous standbys it is not known in advance which will be ahead.
@@ -155,6 +167,9 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         });
     }
 
+    /// <summary>
+    /// Whether the status allows a promotion. A copy without a status passes, as before the first one.
+    /// </summary>
     private bool HasGoodStatus(NodeId member)
     {
         var status = ReadAttribute(StatusAttributeOf(member));

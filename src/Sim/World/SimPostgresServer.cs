@@ -10,6 +10,12 @@ namespace Ocf.Sim;
 /// a position that is too low unless the position is final. It considers a broken stream alive until a timeout. A new
 /// synchronous replication rule takes effect after a delay. An interrupted job leaves unusable data.
 /// </summary>
+/// <remarks>
+/// A position in the WAL is a count of writes, and a timeline is the part of the WAL that one primary has written. Time
+/// does not pass by events here. The owner calls <see cref="AppendWrites"/>, <see cref="ReceiveWal"/> and
+/// <see cref="Advance"/>, and each field named <c>…AtMs</c> is the time at which something is or was due. A job is a
+/// background task that gets data from elsewhere: a rewind, a new copy, or a fetch of WAL from the archive.
+/// </remarks>
 /// <param name="faults">The database faults of the node, shared by its copies of all major versions.</param>
 internal sealed class SimPostgresServer(
     SimReplication replication, NodeId node, RandomSource random, int version, List<DatabaseFault> faults)
@@ -31,7 +37,7 @@ internal sealed class SimPostgresServer(
     // By the standby's node index: what its WAL sender reports, and when it last received something.
     private readonly SortedDictionary<int, (WalStream Stream, long AtMs)> _senders = [];
 
-    // The part of the copy's report that is stored. Observe computes the rest.
+    // The part of the copy's report that is stored. BuildReport computes the rest.
     private LocalCopy _report = LocalCopy.Empty;
 
     // The synchronous replication rule that is in effect, and the server from which this one streams.
@@ -46,18 +52,44 @@ internal sealed class SimPostgresServer(
 
     // The data to which the fault RolledBack resets this copy.
     private SimWal? _backup;
-    private bool _isRolledBack, _wasIncomplete;
-    private bool _wasStoppedCleanlyAsPrimary, _hasRaisedLimit, _isFromBackup, _hasTriedBackup, _hasFetchFailed;
+
+    // Whether that fault has reset the data, and the copy has had no new id or data since.
+    private bool _isRolledBack;
+
+    // Whether a part of the data is missing, or has been missing since the server last ran.
+    private bool _wasIncomplete;
+    private bool _wasStoppedCleanlyAsPrimary;
+
+    // Whether the server runs with the higher max_connections of its data instead of the configured, lower one.
+    private bool _hasRaisedLimit;
+
+    // Whether the last repair job takes its data from a backup.
+    private bool _isFromBackup;
+
+    // Whether a backup has been tried, and whether a fetch has failed, since the server last streamed.
+    private bool _hasTriedBackup, _hasFetchFailed;
+
+    // Identifies the stage of the procedure in which the server was started; zero outside a procedure.
     private ulong _startRound;
 
     // True if the server has replayed WAL while a tablespace was missing.
     private bool _hasGaps;
+
+    // The position at which the data was installed. The server has no WAL files from before that.
     private long _oldestWrite;
 
     // In writes: how far this standby stays behind its primary, and how much it must replay at its next start.
     private long _lag;
     private long _unreplayedWrites;
-    private long _readyAtMs, _replayedAtMs, _progressAtMs, _ruleAtMs, _jobEndsAtMs, _streamEndsAtMs;
+
+    // When the starting server becomes a standby, and when it has replayed all WAL that it has.
+    private long _readyAtMs, _replayedAtMs;
+
+    // When the server last was not stalled.
+    private long _progressAtMs;
+
+    // When a new rule takes effect, when the job ends, and when the stream times out.
+    private long _ruleAtMs, _jobEndsAtMs, _streamEndsAtMs;
 
     /// <summary>The WAL of this copy; null unless its data is complete.</summary>
     public SimWal? Wal { get; private set; }
@@ -68,7 +100,7 @@ internal sealed class SimPostgresServer(
 
     public SimArchiver Archiver { get; } = new(replication.Archive);
 
-    /// <summary>See <see cref="DatabaseRecord.HoldsArchiving"/>.</summary>
+    /// <summary>Whether archiving is on hold. See <see cref="DatabaseRecord.HoldsArchiving"/>.</summary>
     public bool HoldsArchiving { get; set; }
 
     /// <summary>The WAL on the server's disk, including what is queued for archiving.</summary>
@@ -89,6 +121,7 @@ internal sealed class SimPostgresServer(
     public bool IsBroken =>
         faults.Exists(each => each is not (DatabaseFault.RefusesSessions or DatabaseFault.ArchiveFails));
 
+    /// <summary>Whether a part of the data is out of reach or was lost, so that the copy counts as partial.</summary>
     public bool IsIncomplete =>
         _hasGaps || HasFault(DatabaseFault.LosesTablespace) || (IsDown && HasFault(DatabaseFault.CannotFlush));
 
@@ -122,6 +155,7 @@ internal sealed class SimPostgresServer(
     /// <summary>For a primary: the last write that its synchronous replication rule lets it acknowledge now.</summary>
     public long LastAcknowledgedWrite => (_rule.IsAlone ? Wal?.End : AwaitedStandbys.Max(each => each.Wal?.End)) ?? 0;
 
+    /// <summary>The standbys that acknowledge this primary's writes and that its rule names.</summary>
     private IEnumerable<SimPostgresServer> AwaitedStandbys =>
         replication.Servers
             .Where(each => (each._source ?? each._misledPrimary) == this && _rule.Awaited.Contains(each.Name));
@@ -135,6 +169,7 @@ internal sealed class SimPostgresServer(
     private bool AcceptsSessions =>
         IsPrimary || (_report.Server == ServerState.Standby && !HasFault(DatabaseFault.RefusesSessions));
 
+    /// <summary>Whether the WAL cannot grow, because the server is down or a standby that receives nothing.</summary>
     private bool IsPositionFinal => IsDown || (IsInRecovery && !Link.HasReceiver && _report.Job != CopyJob.Fetch);
 
     private bool IsReplayStuck => IsInRecovery
@@ -160,10 +195,11 @@ internal sealed class SimPostgresServer(
     /// <summary>Begins a restore or an upgrade by stopping the server and setting its data aside.</summary>
     public void BeginReplacement(DatabaseRecord record, DatabaseProcedure procedure)
     {
-        var source = procedure.From is { } from ? replication.GetOrAddServer(node, from.Version) : null;
+        // An upgrade converts the data of the old version, which this node must hold as the last primary.
+        var oldServer = procedure.From is { } from ? replication.GetOrAddServer(node, from.Version) : null;
         Stop(isClean: false);
         Worker.BeginJob(
-            record, procedure, (Wal, _report), RetainedWal, source?.Name == record.Primary ? source?.Wal : null);
+            record, procedure, (Wal, _report), RetainedWal, oldServer?.Name == record.Primary ? oldServer?.Wal : null);
         Wal = null;
         _report = LocalCopy.Empty with { Data = CopyData.Partial };
         _wasStoppedCleanlyAsPrimary = false;
@@ -214,6 +250,7 @@ internal sealed class SimPostgresServer(
     {
         if (IsIncomplete) return _report with { Data = CopyData.Partial, IsIncomplete = true };
         if (Wal is not { } wal) return _report;
+        // A position that is not final may be reported too low.
         if (!IsPositionFinal && (IsReplaying || _source is { IsPrimary: true })) wal = wal.UpTo(wal.End - _lag);
         return _report with
         {
@@ -242,6 +279,9 @@ internal sealed class SimPostgresServer(
 
     public void RemoveFault(DatabaseFault fault) => faults.Remove(fault);
 
+    /// <summary>
+    /// Gives a rolled-back copy a new id, so that it is not mistaken for the copy that had the later writes.
+    /// </summary>
     public void RenewCopyId()
     {
         if (!_isRolledBack || Wal is not { } wal) throw new InvariantViolation("a sound copy counts as rolled back");
@@ -266,7 +306,9 @@ internal sealed class SimPostgresServer(
         _wasStoppedCleanlyAsPrimary = false;
     }
 
-    /// <param name="round">See <see cref="LocalCopy.StartedIn"/>.</param>
+    /// <summary>
+    /// Starts the server as a standby. For <paramref name="round"/>, see <see cref="LocalCopy.StartedIn"/>.
+    /// </summary>
     public void Start(ulong round)
     {
         _startRound = round;
@@ -279,7 +321,9 @@ internal sealed class SimPostgresServer(
         _replayedAtMs = _readyAtMs + random.Between(0, _unreplayedWrites / 2);
     }
 
-    /// <param name="isClean">In a clean stop, a primary writes a checkpoint and sends the rest of its WAL.</param>
+    /// <summary>
+    /// Stops the server. In a clean stop, a primary writes a checkpoint and sends the rest of its WAL.
+    /// </summary>
     public void Stop(bool isClean)
     {
         foreach (var standby in replication.Servers.Where(each => isClean && each._source == this && each.IsStreaming))
@@ -288,6 +332,8 @@ internal sealed class SimPostgresServer(
             standby._streamEndsAtMs = 0;
         }
         if (_report.Server != ServerState.Down) _unreplayedWrites = isClean && IsPrimary ? 0 : random.Between(0, 2000);
+        // Detach below tells the source that this standby is gone. After an unclean stop the source must not learn
+        // that, and keeps the sender until its timeout.
         if (!isClean) _source = null;
         _wasStoppedCleanlyAsPrimary |= isClean && IsPrimary;
         if (IsPrimary && Wal is { } written) Archiver.OnPrimaryStopped(written);
@@ -296,6 +342,7 @@ internal sealed class SimPostgresServer(
         _report = _report with { Server = ServerState.Down, Rule = null, Barrier = null };
         _targetTimeline = null;
         RemoveFault(DatabaseFault.ReplayHangs);
+        // Data that was replayed with gaps is unusable from now on.
         if (!_hasGaps) return;
         Wal = null;
         _hasGaps = false;
@@ -372,6 +419,7 @@ internal sealed class SimPostgresServer(
         _hasTriedBackup = false;
         _hasFetchFailed = false;
         _streamEndsAtMs = Now + StreamTimeoutMs;
+        // The primary counts the standby as streaming only once it has nearly caught up.
         if (source.IsPrimary && ownWal.End + SlotRetainedWrites / 10 >= sourceWal.End)
             source._senders[node.Index] = (new WalStream(Name, ownWal.Position.Lsn), Now);
     }
@@ -383,7 +431,8 @@ internal sealed class SimPostgresServer(
     {
         _wasIncomplete = IsIncomplete || (_wasIncomplete && IsDown);
         _hasGaps |= IsInRecovery && HasFault(DatabaseFault.LosesTablespace);
-        if (IsFlushing || !(IsPrimary || IsReplayStuck)) _progressAtMs = Now;
+        var isStalled = IsPrimary ? !IsFlushing : IsReplayStuck;
+        if (!isStalled) _progressAtMs = Now;
         if (_report.Server == ServerState.Starting && Now >= _readyAtMs && !IsReplayStuck)
             _report = _report with { Server = ServerState.Standby };
         if (!HasFault(DatabaseFault.IgnoresReload)) ReloadSettings();
@@ -393,7 +442,7 @@ internal sealed class SimPostgresServer(
         _source = null;
         _misledPrimary = null;
         // A server cannot follow another database. A copy without data can use any source.
-        if (source?.Wal?.Timeline.System != (Wal ?? source?.Wal)?.Timeline.System) source = null;
+        if (Wal is { } ownWal && source?.Wal?.Timeline.System != ownWal.Timeline.System) source = null;
         if (Link.IsCheckDue)
             Link.EndCheck(source?.Wal is { } wal ? new(wal.History, source.RetainsWalFrom(Wal)) : null);
         // The server starts a WAL receiver only when replay has run out of WAL.
@@ -419,9 +468,15 @@ internal sealed class SimPostgresServer(
 
     private bool HasFault(DatabaseFault fault) => faults.Contains(fault);
 
+    /// <summary>
+    /// Whether this server still has the WAL that follows a standby's log. False if either has no data.
+    /// </summary>
     private bool RetainsWalFrom(SimWal? from) =>
         from?.End >= _oldestWrite && from?.End >= Wal?.End - SlotRetainedWrites;
 
+    /// <summary>
+    /// Puts a new rule into effect once its delay is over. The barrier is the position from which the rule is in force.
+    /// </summary>
     private void ReloadSettings()
     {
         Link.Reload();
@@ -435,13 +490,16 @@ internal sealed class SimPostgresServer(
     private void Connect(SimPostgresServer source)
     {
         if (Wal is not { } ownWal || source.Wal is not { } sourceWal) return;
-        if (ownWal.CommonPrefixLength(sourceWal) < ownWal.End)
+        var hasDiverged = ownWal.CommonPrefixLength(sourceWal) < ownWal.End;
+        if (hasDiverged)
         {
             _misledPrimary = source;
             _streamEndsAtMs = 0;
             return;
         }
 
+        // Once the server has fetched a timeline's history, it follows no source whose WAL took another branch at that
+        // timeline's fork, until it restarts.
         if (_targetTimeline?.Parent is { } fork && sourceWal.UpTo(fork.End + 1).Timeline != _targetTimeline) return;
         _targetTimeline = sourceWal.Timeline;
         if (_targetTimeline.Number > _report.NewestTimeline)
@@ -465,6 +523,7 @@ internal sealed class SimPostgresServer(
         {
             var isDirectCopy = _report.Job == CopyJob.Copy && !_isFromBackup;
             var succeeds = isDirectCopy || random.Below(8) != 7;
+            // MODEL: the backup has the first half of the WAL.
             if (succeeds) InstallData(_isFromBackup ? wal.UpTo(wal.End / 2) : wal);
         }
         Detach();

@@ -10,12 +10,21 @@ namespace Ocf.Sim;
 /// a loss of power. A restore uses whatever WAL is available, and leaves it to the rules to notice if that is too
 /// little.
 /// </summary>
+/// <remarks>
+/// A procedure first checks (<see cref="BeginCheck"/>). Then one node sets its data aside and runs the job
+/// (<see cref="BeginJob"/>). Finally it either adopts the new data (<see cref="AdoptNewData"/>), or gets the old data
+/// back (<see cref="RestoreSetAsideData"/>).
+/// </remarks>
 internal sealed class SimProcedureWorker(SimReplication replication, RandomSource random)
 {
+    // The data that the job has set aside: its WAL, and the report that described it.
     private (SimWal? Wal, LocalCopy Shown) _setAsideData;
 
     // The WAL of the new data, and the WAL that it is made from; null if the job cannot succeed.
     private (SimWal Wal, SimWal Source)? _result;
+
+    // The WAL that a restore can replay besides the archive: that which the check fetched from other copies, that of
+    // the data set aside, and that of the data that the last adoption replaced.
     private SimWalRange[] _fetchedWal = [], _setAsideWal = [], _replacedWal = [];
 
     // The data that the last adoption replaced. A restore that undoes that adoption needs its WAL.
@@ -23,10 +32,13 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     private DatabaseGoal? _goal;
     private long _endsAtMs;
 
+    /// <summary>The running job; <c>None</c> during a check, and when nothing runs.</summary>
     public CopyJob Job { get; private set; }
 
+    /// <summary>The new data, whose id is zero until it is complete. Null unless data has been set aside.</summary>
     public Replacement? Replacement { get; private set; }
 
+    /// <summary>The state of the last check or job; null if there is none.</summary>
     public ProcedureWork? Work { get; private set; }
 
     /// <summary>The WAL that is on the disk besides that of the copy.</summary>
@@ -52,6 +64,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
         DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) currentData, SimWalRange[] keptWal,
         SimWal? lastPrimaryWal)
     {
+        // A repeated job keeps the data that the first attempt set aside.
         if (Replacement is null)
         {
             _setAsideData = currentData;
@@ -73,16 +86,9 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     public void CompleteIfDue()
     {
         if (Work is not { Failure: null } work || replication.NowMs < _endsAtMs) return;
-        var hasFailed = Job == CopyJob.None ? random.Below(20) == 19 : _result is null || random.Below(6) == 5;
-        if (!hasFailed && Job != CopyJob.None && Replacement is { } replacement && _result is var (wal, source))
-            Replacement = replacement with
-            {
-                Id = replication.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number,
-                Result = Job == CopyJob.Upgrade
-                    ? null
-                    : new(source.Position, source.Timeline.Number,
-                        EndOfWal: _goal?.TakesAllWal == true ? source.Position : null),
-            };
+        var isCheck = Job == CopyJob.None;
+        var hasFailed = isCheck ? random.Below(20) == 19 : _result is null || random.Below(6) == 5;
+        if (!hasFailed && !isCheck) CompleteReplacement();
         Work = work with { Failure = hasFailed ? "a program has failed" : "" };
         Job = CopyJob.None;
     }
@@ -124,6 +130,20 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
         return _setAsideData;
     }
 
+    /// <summary>Gives the new data its identity. For a restore, it also records how far the WAL was replayed.</summary>
+    private void CompleteReplacement()
+    {
+        if (Replacement is not { } replacement || _result is not var (wal, source)) return;
+        Replacement = replacement with
+        {
+            Id = replication.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number,
+            Result = Job == CopyJob.Upgrade
+                ? null
+                : new(source.Position, source.Timeline.Number,
+                    EndOfWal: _goal?.TakesAllWal == true ? source.Position : null),
+        };
+    }
+
     /// <summary>Returns the WAL of the restored data and of its source; null if the restore cannot succeed.</summary>
     private (SimWal Wal, SimWal Source)? PlanRestore(DatabaseRecord record, DatabaseGoal goal)
     {
@@ -140,6 +160,10 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
         return (new SimWal(timeline, source.End), source);
     }
 
+    /// <summary>
+    /// Returns the WAL that the restore ends up with. A restore of all WAL takes whatever it can reach. Any other
+    /// restore must reach its target exactly, and otherwise gets null.
+    /// </summary>
     private SimWal? FindTarget(DatabaseRecord record, DatabaseGoal goal)
     {
         SimWal? requestedWal;

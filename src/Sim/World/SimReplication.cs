@@ -5,8 +5,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// All copies of a database with the agent <c>ocf:ocf:postgresql</c>. MODEL: clients reach every primary, also one that
-/// is fenced from shared storage. WAL flows unless a link is cut or a machine is suspended.
+/// Simulates all copies of a database with the agent <c>ocf:ocf:postgresql</c>. Each node has a server, and a keeper,
+/// the process that manages it. MODEL: clients reach every primary, also one that is fenced from shared storage. WAL
+/// flows unless a link is cut or a machine is suspended.
 /// </summary>
 /// <remarks>Writes are not events: <see cref="Refresh"/> accounts for the time since its last call.</remarks>
 internal sealed class SimReplication : IDatabaseTruth
@@ -22,8 +23,12 @@ internal sealed class SimReplication : IDatabaseTruth
     private readonly List<SimPostgresServer> _serversOfAllVersions = [];
     private readonly HashSet<ulong> _finishedProcedureIds = [];
     private readonly int _resource;
+
+    // The primaries that have been writing since the last Refresh.
     private NodeSet _writingPrimaries;
     private ulong _lastId;
+
+    // Whether any copy has ever lost data through a fault or a reinstallation.
     private bool _wasErased;
 
     public SimReplication(World world, int resource)
@@ -54,6 +59,10 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public int CompletedProcedureCount => _finishedProcedureIds.Count;
 
+    /// <summary>
+    /// The nodes of the procedure that a primary knows as open. None in the stage <c>Ready</c>, which waits for an
+    /// operator.
+    /// </summary>
     public NodeSet NodesInOpenProcedure
     {
         get
@@ -72,8 +81,10 @@ internal sealed class SimReplication : IDatabaseTruth
 
     public SimArchive Archive { get; } = new();
 
+    /// <summary>The time of the last <see cref="Refresh"/>.</summary>
     public long NowMs { get; private set; }
 
+    /// <summary>The primaries that acknowledge commits.</summary>
     public NodeSet Acknowledging { get; private set; }
 
     public NodeSet Streaming { get; private set; }
@@ -85,8 +96,8 @@ internal sealed class SimReplication : IDatabaseTruth
     public bool IsBroken => Array.Exists(Servers, each => each.IsBroken);
 
     /// <summary>
-    /// The nodes among which L1 demands a promotion. If all copies are available, they include the last primary,
-    /// whatever the rules under test say.
+    /// The nodes among which the invariant L1 demands a promotion: those that the rules find eligible. If all copies
+    /// are available and none has lost data, they include the last primary, whatever the rules under test say.
     /// </summary>
     public NodeSet Candidates
     {
@@ -99,7 +110,8 @@ internal sealed class SimReplication : IDatabaseTruth
             {
                 var keeper = Keepers[node.Index];
                 if (keeper.IsEligible(running)) return true;
-                var areAllAvailable = !_wasErased && (running & keeper.Members).Contains(nodes);
+                var allCopiesAreRunning = (running & keeper.Members).Contains(nodes);
+                var areAllAvailable = !_wasErased && allCopiesAreRunning;
                 return areAllAvailable && Writes.LastPrimary == node;
             });
         }
@@ -113,6 +125,9 @@ internal sealed class SimReplication : IDatabaseTruth
         return _serversOfAllVersions[^1];
     }
 
+    /// <summary>
+    /// Selects the server of the version that the resource's parameters name, unless the instance runs.
+    /// </summary>
     public void OnStarting(NodeId node, Resource definition)
     {
         if (Keepers[node.Index].Settings is not null) return;
@@ -218,6 +233,10 @@ internal sealed class SimReplication : IDatabaseTruth
         if (before != (Acknowledging, Streaming, Repairing)) _world.Truth.OnDataChanged(_resource);
     }
 
+    /// <summary>
+    /// Records the writes that the primary has acknowledged on its own timeline. With asynchronous replication, none of
+    /// them is protected from a failover yet.
+    /// </summary>
     private void Acknowledge(SimPostgresServer primary, SimKeeper keeper)
     {
         if (primary.Wal?.UpTo(primary.LastAcknowledgedWrite) is { } wal && wal.Timeline == primary.Wal?.Timeline)

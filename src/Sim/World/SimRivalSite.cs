@@ -9,8 +9,9 @@ namespace Ocf.Sim;
 /// <summary>
 /// Simulates another site of one ticket, or a copy of this site, as one process around the real
 /// <see cref="TicketClient"/>. MODEL: it is the worst case that the assumptions allow. It starts its resources at once,
-/// needs all of <c>acquire-after</c> to stop them after an expiry, and has the slowest permitted clock. Other sites
-/// name no lessee, like release 0.2.0.
+/// needs all of <c>acquire-after</c> to stop them after an expiry, and has the slowest permitted clock. A lessee is a
+/// random id that tells a cluster from a copy with the same name. Only a copy of this site sends one; other sites do
+/// not, like release 0.2.0.
 /// </summary>
 internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ticket) : IControllableRivalSite
 {
@@ -19,12 +20,20 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     private readonly NodeClock _clock = new(offsetTicks: 0, driftPpm: -90_000);
     private readonly List<OtherSiteAction> _faults = [];
 
-    // The pending commands of a planned move: true for a grant, false for a revocation.
+    // The pending commands by which the site takes the ticket: false for the revocation, then true for the grant.
     private readonly Queue<bool> _commands = new();
     private TicketClient _client = NewClient(world, name, ticket);
+
+    // The command that is being carried out; null if there is none.
     private TicketChange? _change;
+
+    // The failed attempts of the first pending command.
     private int _attempts;
+
+    // The site's resources run until this time.
     private Instant _resourcesStopAt;
+
+    // The time of the last timer that was set.
     private Instant _timerAt;
     private long _lastCallId;
 
@@ -34,12 +43,22 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
 
     public bool IsActive { get; private set; }
 
+    /// <summary>
+    /// Whether the site is up, a majority of the arbiters has answered it, and the ticket is not revoked.
+    /// </summary>
     public bool IsCandidate => _faults.Count == 0 && _client.Term.IsGrant && _client.Answers.Count >= ticket.Majority;
 
+    /// <summary>
+    /// The site that has yet to release a lease of an earlier grant. Null if an arbiter has already leased the ticket
+    /// under the current grant (the current "term").
+    /// </summary>
     public string? AwaitedSite => _client.Answers.Any(each => each.HeldIn == _client.Term) ? null : _client.Holder;
 
     private Instant Now => new(_clock.Read(world.Simulation.Now));
 
+    /// <summary>
+    /// Makes the site take the ticket, lose its arbiters, or crash. Returns an action that ends a fault.
+    /// </summary>
     public Action Perform(OtherSiteAction act)
     {
         if (act == OtherSiteAction.AcquireTicket)
@@ -72,6 +91,8 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     {
         var now = Now;
         var cleanStopAt = Now + TimeSpan.FromSeconds(1);
+        // A held lease keeps the resources running until the latest allowed time. A lease that is being revoked or
+        // handed over ("draining") stops them cleanly, within a second.
         if (_client.GetLeaseStateAt(now) == LeaseState.Held)
             _resourcesStopAt = _client.Lease.Until + ticket.AcquireAfter;
         else if (_client.GetLeaseStateAt(now) == LeaseState.Draining && cleanStopAt < _resourcesStopAt)
@@ -79,7 +100,7 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
         var shouldBeActive = now < _resourcesStopAt;
         if (IsActive != shouldBeActive)
         {
-            IsActive = !IsActive;
+            IsActive = shouldBeActive;
             world.Truth.ChangedAspects |= Aspect.Resources;
             world.Report(
                 node: null, new Told("other-site", $"{Name} {(IsActive ? "starts" : "stops")} what needs {Ticket}"));
@@ -89,6 +110,7 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
         AdvanceCommands();
         foreach (var call in _client.Poll(now, IsActive ? TicketDuty.Keep : TicketDuty.Release, ref _lastCallId))
             CallArbiter(call);
+        // Wake up for the next poll, or for the stop of the resources if that comes first or no poll is scheduled.
         var wakesForStop = IsActive && (_resourcesStopAt < _client.NextPoll || _client.NextPoll <= now);
         var nextTimerAt = wakesForStop ? _resourcesStopAt : _client.NextPoll;
         if (nextTimerAt <= now || nextTimerAt == _timerAt) return;
@@ -102,6 +124,8 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     /// <summary>The operator repeats a command at each poll until it is done.</summary>
     private void AdvanceCommands()
     {
+        // The first attempt begins at once, and a retry at the next poll. Advance returns null until there is an
+        // answer.
         if (_commands.TryPeek(out var isGrant) && (_attempts == 0 || Now >= _client.NextPoll))
             _change ??= new TicketChange(name, _client, new ChangeTicket(Ticket, isGrant, IsForced: true));
         if (_change?.Advance() is not { } answer) return;

@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Simulates the other sites that compete for the arbitrated tickets. MODEL: when a run begins, the arbiters know each
-/// ticket and are out of quarantine. Their clocks are exact.
+/// ticket and are out of quarantine, the wait of an arbiter that may have forgotten a lease. Their clocks are exact.
 /// </summary>
 internal sealed class SimSites : ITicketTruth
 {
@@ -45,13 +45,15 @@ internal sealed class SimSites : ITicketTruth
     /// <summary>
     /// Whether a running node's clock is frozen, or slower than the drift that ticket leases allow for.
     /// </summary>
-    // The clock's rate in parts per million, times the allowed drift factor in percent, is compared with 100 %.
-    public bool IsAnyClockSlow => _world.Nodes.Any(node => node.IsRunning && (node.Clock.IsFrozen
-        || (1_000_000 + node.Clock.DriftPpm) * (100 + ArbitratedTicket.MaxDriftPercent) < 100_000_000));
+    public bool IsAnyClockSlow => _world.Nodes.Any(node => node.IsRunning && IsClockSlow(node));
 
     public NodeSet GetHolders(string ticket) => _world.Configuration.AllNodes.Where(
         id => _world.Nodes[id.Index] is { Stack: { } stack } node && stack.Of<TicketKeeper>().Holds(ticket, node.Now));
 
+    /// <summary>
+    /// Whether the node can reach a majority of the ticket's arbiters, and the newest decision that they have stored
+    /// (its "term") is a grant and not a revocation.
+    /// </summary>
     public bool CanAcquire(ArbitratedTicket ticket, NodeId node)
     {
         var terms = (
@@ -81,6 +83,7 @@ internal sealed class SimSites : ITicketTruth
     /// <summary>Makes the rival sites perform an act. Returns an action that ends it.</summary>
     public Action Perform(OtherSiteAction act)
     {
+        // A fault affects all rival sites, but each ticket is acquired by only one of them.
         var rivals =
             act == OtherSiteAction.AcquireTicket ? [.. _rivals.DistinctBy(each => each.Ticket)] : _rivals.ToList();
         var endActions = rivals.ConvertAll(rival => rival.Perform(act));
@@ -101,5 +104,13 @@ internal sealed class SimSites : ITicketTruth
             foreach (var copy in copies) copy.Perform(OtherSiteAction.Crash);
             _rivals.RemoveAll(each => each is SimRivalSite rivalSite && copies.Contains(rivalSite));
         };
+    }
+
+    private static bool IsClockSlow(SimNode node)
+    {
+        if (node.Clock.IsFrozen) return true;
+        // The clock is too slow if it stays behind real time even when it is sped up by the allowed drift.
+        var ratePpm = 1_000_000 + node.Clock.DriftPpm;
+        return ratePpm * (100 + ArbitratedTicket.MaxDriftPercent) < 1_000_000 * 100;
     }
 }

@@ -20,12 +20,16 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     private RandomSource? _random;
     private ulong _lastIdentity;
 
+    /// <summary>When a witness's fault last began or ended; -1 if there has been none.</summary>
     public long LastFaultChangeAt { get; private set; } = -1;
 
+    /// <summary>When a witness's store was last lost; -1 if none was.</summary>
     public long WipedAt { get; private set; } = -1;
 
+    /// <summary>The votes that witnesses have given, each to one view.</summary>
     public List<WitnessGrant> Grants { get; } = [];
 
+    /// <summary>The votes that a clone of a node has got while its original was active.</summary>
     public List<WitnessGrant> StolenGrants { get; } = [];
 
     /// <summary>The nodes that have a running clone, each with the time at which the clone started.</summary>
@@ -54,8 +58,13 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     /// Returns a new witness identity. Real identities are random. These are even, because a disk's tag is its identity
     /// plus one and must not equal an arbiter's identity.
     /// </summary>
-    public ulong NewIdentity() => _lastIdentity += 2;
+    public ulong NewIdentity()
+    {
+        _lastIdentity += 2;
+        return _lastIdentity;
+    }
 
+    /// <summary>Whether the node can use the witness: the arbiter, or else a majority of the quorum disks.</summary>
     public bool IsReachableFrom(NodeId node)
     {
         var quorum = world.Configuration.Quorum;
@@ -99,6 +108,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         WipedAt = LastFaultChangeAt;
     }
 
+    /// <summary>Releases the disks that a copy of the cluster has used. They count as lost until this moment.</summary>
     public void OnCopyEnded()
     {
         foreach (var disk in _disks.Values.Where(each => each.IsUsedByCopy))
@@ -112,6 +122,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         FindFault(kind, name, node) is not null;
 
     public bool FailsHeuristics(NodeId node) =>
+        // The fault is matched against its own witness name, so only the node decides.
         _faults.Exists(fault => fault.Kind == WitnessFaultKind.Heuristics && fault.Affects(fault.Name, node));
 
     /// <summary>Returns the travel time of one request or reply.</summary>
@@ -143,8 +154,9 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     public void HandleEvent(in ScheduledEvent occurrence) => (occurrence.Content as Action)?.Invoke();
 
     /// <summary>
-    /// Returns whether the original node cannot have requested a vote for itself alone, and has polled the witness ever
-    /// since its clone started.
+    /// Whether the original node has been active ever since its clone started: without any fault, with quorum, and not
+    /// alone. It then has polled the witness all along, and cannot have requested a vote for itself alone. So such a
+    /// vote was given to the clone.
     /// </summary>
     private bool IsOriginalActive(NodeId node, long clonedAt) =>
         world.Truth.LastFaultAt <= clonedAt && IsReachableFrom(node)

@@ -13,7 +13,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 {
-    // The codes of this part's occurrences. Code 0 is the expiry of the timer.
+    // The codes of the events that this class schedules. Code 0 is the expiry of the timer.
     private const int BootCode = 1;
     private const int CallReturnsCode = 2;
 
@@ -22,11 +22,21 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 
     private readonly Queue<(int Component, PowerCall Call)> _calls = new();
     private RandomSource? _random;
+
+    // The reply to the last call if that was a feed, and otherwise null. A skipped feed repeats this reply.
     private PowerReply? _lastFeed;
+
+    // Whether the last call of the driver was slow, so that the next feed is skipped.
     private bool _wasSlow;
+
+    // Incremented to cancel the scheduled expiry.
     private long _timerGeneration;
     private long _timeoutTicks;
+
+    // Whether the daemon has the watchdog open, so that its timer runs.
     private bool _isOpen;
+
+    // Whether the daemon has asked for a reset, which no later call can cancel.
     private bool _isResetting;
 
     public NodeId? Owner => node.Id;
@@ -91,6 +101,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         if (occurrence.Number != _timerGeneration) return;
         if (occurrence.Code == BootCode)
         {
+            // The machine boots after the reset, unless a fence device has cut its power.
             if (!world.FenceDevices.AreSuppliesCut(node.Id)) node.PowerOn();
             return;
         }
@@ -127,6 +138,9 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         if (_calls.Count > 0) StartNextCall();
     }
 
+    /// <summary>
+    /// Feeds the watchdog, stops it, or starts a reset. Returns <c>Off</c> if the machine will be reset.
+    /// </summary>
     private PowerOutcome ApplyCall(PowerCall call)
     {
         if (_isResetting) return PowerOutcome.Off;

@@ -158,6 +158,8 @@ internal sealed class World : IHostObserver
     /// <summary>Makes a newly agreed revision the <see cref="Configuration"/> by which the run is judged.</summary>
     public void AdoptAgreedConfiguration(ClusterConfiguration agreed)
     {
+        // Configuration keeps every machine of the scenario, so that indexes stay valid. One that the revision lacks
+        // only loses its votes.
         AddedNodes |= RemovedNodes & agreed.AllNodes;
         RemovedNodes = Configuration.AllNodes - agreed.AllNodes;
         var nodes = Configuration.Nodes.Select((node, i) =>
@@ -224,6 +226,7 @@ internal sealed class World : IHostObserver
     {
         StepCount++;
         var type = Types.Get(input.Event);
+        // An input with a tag is a message, whose type some component must have declared.
         if (type.Tag >= 0 && !CoverageCounter.Coverage.TryCountMessage(type.Tag))
             throw SimNetwork.CreateUnreadableError(input.Event);
         var machine = Nodes[node.Index];
@@ -238,15 +241,7 @@ internal sealed class World : IHostObserver
 
     void IHostObserver.OnRaised(NodeId node, int component, Event raised)
     {
-        // Peer checks take the place of assertions, so a failed check among correct nodes is a bug in Ocf. The
-        // exception is a lost commit: two correct logs can then contradict each other, and the check rightly reports
-        // it.
-        if (raised is PeerMisbehaved misbehaviour && !Options.HasFaultyPeer
-            && !(misbehaviour is { IsSenderAtFault: false, Message: Groups.SnapshotOffered }
-                && Exemptions.Copies.IsDamaged))
-            throw new InvariantViolation(
-                $"{_roles[component]} drops a {misbehaviour.Message.GetType().Name} of a correct peer\n"
-                + $"  with receiver = {node}, sender = {misbehaviour.Node}, message = {misbehaviour.Message}");
+        if (raised is PeerMisbehaved misbehaviour) CheckRejectedMessage(node, component, misbehaviour);
         if (raised is UnfencingLearned learned) Nodes[node.Index].FenceAgents.RecordPeerReport(learned.Agent);
         if (raised is OperatorAnswer answer) Operators.OnAnswered(node, answer);
         else if (raised is RemovalLeaveWanted removal) Operators.OnRemovalLeave(removal.Leave.Node);
@@ -255,6 +250,7 @@ internal sealed class World : IHostObserver
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
+        // LifeOver ends the incarnation. If peers have refused it, Last is the incarnation number that they remember.
         else if (raised is LifeOver ending)
             Nodes[node.Index].RestartDaemon(ending.Why, (ending as IncarnationRefused)?.Last ?? 0);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
@@ -269,5 +265,20 @@ internal sealed class World : IHostObserver
         Transitions.OnEvent(node, raised);
         Truth.Prohibitions.OnRaised(node, raised);
         Truth.Beliefs.OnEventRaised(node, raised);
+    }
+
+    /// <summary>
+    /// Throws if a node has rejected the message of a correct peer. A node checks its peers' messages instead of
+    /// asserting on them, so a failed check among correct nodes is a bug in Ocf. The exception is a lost commit: two
+    /// correct logs can then contradict each other, and the check of an offered snapshot rightly reports that.
+    /// </summary>
+    private void CheckRejectedMessage(NodeId node, int component, PeerMisbehaved misbehaviour)
+    {
+        if (Options.HasFaultyPeer) return;
+        var isConflictOfLogs = misbehaviour is { IsSenderAtFault: false, Message: Groups.SnapshotOffered };
+        if (isConflictOfLogs && Exemptions.Copies.IsDamaged) return;
+        throw new InvariantViolation(
+            $"{_roles[component]} drops a {misbehaviour.Message.GetType().Name} of a correct peer\n"
+            + $"  with receiver = {node}, sender = {misbehaviour.Node}, message = {misbehaviour.Message}");
     }
 }

@@ -85,6 +85,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         }
     }
 
+    /// <summary>
+    /// Whether no fence device is busy, agents run nothing but monitors, and all running nodes share one view.
+    /// </summary>
     public bool Stable
     {
         get
@@ -141,8 +144,10 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public TimeSpan? TroubledSince(NodeId node) => world.Truth.TroubledSince(node);
 
+    /// <summary>Whether the daemon runs, and no fault impairs it or delays its disk.</summary>
     public bool IsWell(NodeId node) => world.Nodes[node.Index] is { IsHealthy: true, Disk.IsDelayed: false };
 
+    /// <summary>Returns how often the node's disk had been replaced when it ran that incarnation.</summary>
     public int DiskOf(NodeId node, ulong incarnation) => world.Nodes[node.Index].Disk.ReplacementCountIn(incarnation);
 
     public ulong GetClusterId(NodeId node) =>
@@ -163,6 +168,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public bool MayBeBanned(int resource, NodeId node) =>
         OperatorIntent.MayBeBanned(resource, node) || LostCommands.IsBannedAgain(resource, node);
 
+    /// <summary>Whether the group should run, according to the configuration and the operators' commands.</summary>
     public bool IsWanted(int group) => OperatorIntent.ShouldRun(group) && !LostCommands.IsGroupHeldDown(group);
 
     /// <summary>
@@ -182,6 +188,10 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
             && world.Truth.Machines[node.Index].IncarnationOfLastFailedStop != machine.IncarnationCount;
     }
 
+    /// <summary>
+    /// Whether failures keep the resource off the node: a fatal one, or as many as its threshold. In contrast,
+    /// <see cref="IsBanned"/> is about an operator's ban.
+    /// </summary>
     public bool IsBarred(int resource, NodeId node) => Resource(resource)
         .IsBanned(node, world.Nodes[node.Index].BootCount, Cluster.Resources[resource].MigrationThreshold);
 
@@ -195,6 +205,10 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool IsDeviceHealthy(int device) => world.FenceDevices[device].IsHealthy;
 
+    /// <summary>
+    /// Whether it is uncertain that the group should run: an earlier command may still take effect after the last one,
+    /// or the last one may have been lost.
+    /// </summary>
     public bool IsWantedInDoubt(int group) =>
         OperatorIntent.IsUncertainWhetherToRun(group) || OperatorIntent.ShouldRun(group) != IsWanted(group);
 
@@ -204,6 +218,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         (world.Truth.Lifetimes.MayHaveExpired(group, expiresAt),
             world.Truth.Lifetimes.HasCertainlyExpired(group, expiresAt));
 
+    /// <summary>Like <see cref="Configurations"/>, but with the ids and indexes that the scenario uses.</summary>
     public IReadOnlyList<ClusterConfiguration> Revisions => world.EditedConfigurations;
 
     public bool MayBeUnmanagedOn(int group, NodeId node) => OperatorIntent.IsUnmanagedOn(group, node)
@@ -241,8 +256,13 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool HasFailedStop(NodeId node) => world.Truth.Machines[node.Index].IncarnationOfLastFailedStop > 0;
 
+    /// <summary>
+    /// Returns when the link between the two was last faulty while only a slight loss showed the peer to be at fault;
+    /// null if never.
+    /// </summary>
     public long? LookedAlikeAt(NodeId node, NodeId peer) => world.Truth.Machines[node.Index].LookedAlikeAt(peer, Now);
 
+    /// <summary>Whether the node may have failed to stop this resource in its present incarnation.</summary>
     public bool MayBeStuck(int resource, NodeId node)
     {
         var incarnation = world.Nodes[node.Index].IncarnationCount;
@@ -252,20 +272,28 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public string? WrongAnswer => world.Operators.Violation ?? world.WrongAnswer;
 
+    /// <summary>The keys of all commands that were reported to their clients as done.</summary>
     public IReadOnlySet<string> OrdersDone => world.CompletedCommandKeys;
 
+    /// <summary>Returns the nodes from which a current or recent command may move the group.</summary>
     public NodeSet OrderedOff(int group) => world.Truth.CommandRecorder.ExcludedNodesOf(group);
 
     public bool IsOrderedFenced(NodeId node) => world.Truth.CommandRecorder.Fenced.Contains((node, LifeOf(node)));
 
+    /// <summary>Returns how many transaction branches are prepared in the node's store.</summary>
     public int PreparedOn(NodeId node) => world.Nodes[node.Index].Stack?.Of<TransactionalStore>().Prepared ?? 0;
 
+    /// <summary>For a clone with <c>notify</c>: how many notifications its instances have missed.</summary>
     public int MissedNews(int resource) => world.Truth.MissedNotifications(resource);
 
     public int Outdated(int resource) => world.Truth.CountOutdated(resource);
 
     public NodeSet OutdatedOn(int resource) => world.Truth.Copies.OutdatedOn(Cluster.Resources[resource]);
 
+    /// <summary>
+    /// Returns the nodes on which the resource runs although their cluster file has deleted it. None if the resource
+    /// may have been unmanaged, because it is then rightly left running.
+    /// </summary>
     public NodeSet OrphanedOn(int resource)
     {
         var id = Cluster.Resources[resource].Id;
@@ -285,18 +313,25 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         return indexInFile >= 0 && stack.Of<IManager>().IsChanging(indexInFile);
     }
 
+    /// <summary>Returns the number of the last revision of the cluster file that the node has applied.</summary>
     public int ChangeOn(NodeId node) => (int)world.Nodes[node.Index].Program.File.Agreed.Number;
 
     public ClusterConfiguration FileOn(NodeId node) => world.Nodes[node.Index].Program.File;
 
+    /// <summary>Returns a cluster file with the assignment of votes that the view refers to.</summary>
     public ClusterConfiguration VotesOf(View view) =>
         world.Files.Find(file => VoteChange.HashOf(file) == view.Votes) ?? FileOn(view.Coordinator);
 
+    /// <summary>Returns how often clients on the node have lost their connection, a lock or a session.</summary>
     public int OustedOn(NodeId node) => world.Nodes[node.Index].Clients.LossCount;
 
+    /// <summary>Returns the largest number of unread answers that any one client on the node has.</summary>
     public int UnreadOn(NodeId node) =>
         world.Nodes[node.Index].Clients.Connections.Select(each => each.QueuedAnswerCount).DefaultIfEmpty().Max();
 
+    /// <summary>
+    /// Returns how many calls the node's present incarnation has dropped, because clients did not read.
+    /// </summary>
     public int LossesOn(NodeId node) => world.Nodes[node.Index].Clients.Connections.Sum(each => each.LostCallCount);
 
     public IReadOnlyList<int> ChangedResources => world.Truth.ChangedResources;
@@ -338,6 +373,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool IsEnablePending(int group) => OperatorIntent.IsEnablePending(group);
 
+    /// <summary>Returns the cluster's health as the node judges it; null unless it is the coordinator.</summary>
     public HealthLevel? HealthOn(NodeId node) =>
         world.Nodes[node.Index] is { HasManager: true, Stack: { } stack } machine
         && stack.Of<IManager>().IsCoordinator
@@ -377,11 +413,14 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         return nodes;
     }
 
+    /// <summary>Returns the node's incarnation, as the simulator counts it.</summary>
     public int LifeOf(NodeId node) => world.Nodes[node.Index].IncarnationCount;
 
+    /// <summary>Whether the node has left cleanly, or was allowed to leave in its present incarnation.</summary>
     public bool IsLetGo(NodeId node) => world.Nodes[node.Index].LeftCleanly
         || world.Truth.Beliefs.GetDepartedIncarnation(node) == world.Nodes[node.Index].IncarnationCount;
 
+    /// <summary>Returns since when the node's daemon and disk have been healthy; null if they are not.</summary>
     public long? SoundSince(NodeId node)
     {
         var machine = world.Truth.Machines[node.Index];
@@ -390,6 +429,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
             : null;
     }
 
+    /// <summary>Like <see cref="SoundSince"/>, but the node must also not be to blame for any faulty link.</summary>
     public long? WellSince(NodeId node)
     {
         var machine = world.Truth.Machines[node.Index];
@@ -398,6 +438,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
             : null;
     }
 
+    /// <summary>Like <see cref="SoundSince"/>, but the node must also have no faulty link to a running node.</summary>
     public long? FaultlessSince(NodeId node) =>
         SoundSince(node) is { } healthySince
             && world.Truth.Machines[node.Index].LinksHealthySince is { } linksHealthySince
