@@ -10,19 +10,31 @@ namespace Ocf.Client;
 /// A client's membership of a process group (paper 4.3.1 and 4.3.3). All members receive the same events in the same
 /// order. Members that stay together to the end of a cluster view receive exactly the same messages of that view.
 /// </summary>
+/// <remarks>
+/// A background loop reads the node's answers, and turns them into events. Each event goes to the options' handler if
+/// there is one, and otherwise into an inbox, from which <see cref="ReadAsync"/> yields it. A group may have a shared
+/// state: when a client joins, one of the existing members is asked to send it (state transfer). This class answers
+/// such requests itself.
+/// </remarks>
 public sealed class Group : IGroup
 {
     private readonly GroupMembership _membership;
     private readonly string _name;
     private readonly GroupSender _sender;
     private readonly GroupReader _reader;
+
+    // Limits the wait for the group's state after the join. Null if this client keeps no state.
     private readonly StateTransferMonitor? _stateTransferMonitor;
     private readonly GroupInbox _inbox;
     private readonly bool _isSendOnly;
     private readonly CancellationTokenSource _disposal = new();
+
+    // The application's callback that returns its current state for a new member. Null if it keeps no state.
     private readonly Func<ReadOnlyMemory<byte>>? _getState;
     private readonly Action<Group, GroupEvent>? _handler;
     private readonly Task _receiveLoop;
+
+    // Why the join was refused, the client was expelled, or its state did not arrive. Setting it ends the receive loop.
     private volatile RequestRefusedException? _refusal;
     private bool _isDisposed;
 
@@ -206,8 +218,10 @@ public sealed class Group : IGroup
             _inbox.EndReading();
         }
 
+        // The inbox has ended. Report why.
         if (_refusal is { } refusal) throw refusal;
         if (_disposal.IsCancellationRequested) yield break;
+        // The inbox has overflowed and dropped events, so this client cannot stay a member.
         if (_inbox.IsDiscarding) await _membership.LeaveAsync(hasFailed: true).ConfigureAwait(false);
         throw new NodeUnavailableException(
             $"{_membership.ErrorPrefix}the place in '{_name}' is lost: the node has ended, or this client did not "
@@ -291,7 +305,8 @@ public sealed class Group : IGroup
         }
         catch (Exception fault)
         {
-            // Break the connection, so that the other members see this client as dead.
+            // Pass the handler's exception to ReadAsync, and break the connection, so that the other members see this
+            // client as dead. The cancellation exception ends the receive loop.
             _inbox.Complete(fault);
             _membership.Break();
             throw new OperationCanceledException();
@@ -302,6 +317,7 @@ public sealed class Group : IGroup
     {
         try
         {
+            // By is the joining client, and Request is the number that the answer must carry.
             await _sender.SendAsync(new(state), GroupItemKind.StateGiven, request.By, inReplyTo: request.Request)
                 .ConfigureAwait(false);
         }
@@ -321,6 +337,7 @@ public sealed class Group : IGroup
             {
                 // Batch what the handler sends, until the answers that have already arrived are processed.
                 if (_handler is not null) _sender.BeginBatch();
+                // SaidInGroup is the result of a request. Its call number says of which one.
                 if (response.Answer is SaidInGroup { Outcome: var outcome })
                 {
                     // An outcome for the join call itself means that this client was refused or expelled.
@@ -328,6 +345,7 @@ public sealed class Group : IGroup
                     else _sender.OnSendResult(response.Call, outcome);
                 }
 
+                // Each step of a state transfer restarts the timeout: EnforceLimits below starts a new timer.
                 if (response.Answer is GroupStateTold) _stateTransferMonitor?.StopTimer();
                 foreach (var groupEvent in _reader.Read(response.Answer))
                 {
@@ -337,6 +355,7 @@ public sealed class Group : IGroup
 
                 if (_inbox.IsFull) await WaitForReaderAsync().ConfigureAwait(false);
                 _stateTransferMonitor?.EnforceLimits();
+                // Write the handler's batch as soon as no further answer is buffered.
                 if (_handler is not null && !_membership.HasAnswer) _sender.Flush();
             }
         }
@@ -355,6 +374,7 @@ public sealed class Group : IGroup
         _inbox.Complete();
     }
 
+    /// <summary>Waits until the full inbox has room again, or has overflowed and dropped its events.</summary>
     private async ValueTask WaitForReaderAsync()
     {
         await _inbox.WaitForRoomAsync(_sender, _disposal.Token).ConfigureAwait(false);

@@ -6,6 +6,13 @@ namespace Ocf.Generator;
 /// <summary>
 /// Builds the <c>Declaration</c> of a <c>[Wire]</c> type from its symbol, and collects the errors in it.
 /// </summary>
+/// <remarks>
+/// The source generator makes a Protocol Buffers encoder and decoder for each record that is marked <c>[Wire]</c>. The
+/// parameters of its primary constructor are its fields, numbered from 1 in their order. <c>[Retired(n)]</c> reserves
+/// the number of a field that was removed. <c>[Since(n)]</c> is the protocol level from which a type or field is sent.
+/// <c>[ReleasedAt]</c> lists the levels at which the type was released with fewer fields. A type that derives from the
+/// kernel's <c>Message</c> or <c>Record</c> also has a tag, a number that identifies the type in encoded form.
+/// </remarks>
 internal sealed class DeclarationReader
 {
     private readonly INamedTypeSymbol _type;
@@ -25,7 +32,9 @@ internal sealed class DeclarationReader
     private Declaration Read()
     {
         var syntax = _type.DeclaringSyntaxReferences.Select(each => each.GetSyntax()).OfType<RecordDeclarationSyntax>();
-        if (!_type.IsRecord || !syntax.Any(each => each.Modifiers.Any(modifier => modifier.Text == "partial")))
+        var isPartialRecord =
+            _type.IsRecord && syntax.Any(each => each.Modifiers.Any(modifier => modifier.Text == "partial"));
+        if (!isPartialRecord)
             ReportFault(_type, "must be a partial record, so that its encoder can be generated");
         if (_type.ContainingType is not null)
             ReportFault(_type, "must stand in its namespace, not within another type");
@@ -36,10 +45,12 @@ internal sealed class DeclarationReader
         foreach (var number in retired)
         {
             var isInRange = number >= 1 && number <= fields.Count + retired.Count;
-            if (!isInRange || retired.Count(each => each == number) > 1)
+            var isRepeated = retired.Count(each => each == number) > 1;
+            if (!isInRange || isRepeated)
                 ReportFault(_type, $"has no place for the retired field {number}; name each number once, as it was");
         }
 
+        // A recursive type would let untrusted input choose the depth of the decoder's recursion.
         if (Contains(_type, _type, new HashSet<ISymbol>(SymbolEqualityComparer.Default)))
             ReportFault(_type, "contains itself; bytes from outside must decide no depth");
         var wireArguments = AttributesOf(_type, "WireAttribute").First().ConstructorArguments;
@@ -65,13 +76,15 @@ internal sealed class DeclarationReader
     /// <summary>Returns the tag that <c>[Wire(family, number)]</c> gives, or null for a plain <c>[Wire]</c>.</summary>
     private int? ReadTag(IReadOnlyList<TypedConstant> wireArguments)
     {
-        var hasTag = DerivesFrom(KernelNames.Message) || DerivesFrom(KernelNames.Record);
-        if (hasTag != (wireArguments.Count == 2))
-            ReportFault(_type, hasTag
+        var needsTag = DerivesFrom(KernelNames.Message) || DerivesFrom(KernelNames.Record);
+        var declaresTag = wireArguments.Count == 2;
+        if (needsTag != declaresTag)
+            ReportFault(_type, needsTag
                 ? "is a message or record: say its component's family and its number in it, [Wire(family, number)]"
                 : "is neither a message nor a record, and so has no number: [Wire]");
-        if (wireArguments.Count != 2 || wireArguments[0].Value is not int family
-            || wireArguments[1].Value is not int number) return null;
+        if (!declaresTag) return null;
+        // The family is the number of a component, and the second number counts the types within it.
+        if (wireArguments[0].Value is not int family || wireArguments[1].Value is not int number) return null;
         if (family is < 0 or > 1000 || number is < 0 or >= KernelNames.FamilySize)
             ReportFault(_type, $"has the number {family}.{number}; families go to 1000 and their numbers from 0 to 63");
         return family * KernelNames.FamilySize + number;
@@ -81,6 +94,7 @@ internal sealed class DeclarationReader
     private List<Field> ReadFields(IReadOnlyList<int> retired)
     {
         var fields = new List<Field>();
+        // The primary constructor is the one whose syntax is the record's declaration itself.
         var constructor = _type.InstanceConstructors.FirstOrDefault(each => each.Parameters.Length > 0
             && each.DeclaringSyntaxReferences.Any(reference => reference.GetSyntax() is RecordDeclarationSyntax));
         if (constructor is null) return fields;
@@ -100,6 +114,7 @@ internal sealed class DeclarationReader
         return fields;
     }
 
+    /// <summary>Reads one parameter as a field. Returns null, after reporting a fault, if it is not valid.</summary>
     private Field? ReadField(IParameterSymbol parameter, int number)
     {
         var bounds = AttributesOf(parameter, "MaxAttribute").FirstOrDefault()?.ConstructorArguments;
@@ -115,6 +130,7 @@ internal sealed class DeclarationReader
         // On a list, the first argument of [Max] limits the number of elements, and the second each element.
         var valueMax = max;
         if (count == Count.List) valueMax = bounds is [_, { Value: long elementMax }] ? elementMax : null;
+        // The form is how a value of this type is encoded. If the type has none, the fault says why.
         var (form, fault) = FormReader.GetForm(type, valueMax, isFixed);
         if (form is null || (isFixed && count != Count.One))
         {
@@ -137,6 +153,7 @@ internal sealed class DeclarationReader
         if (value is null or false or "") return null;
         var isNumber = value is not true and not string;
         if (isNumber && Convert.ToDecimal(value) == 0) return null;
+        // Only a field that is encoded as a number, which includes Booleans and enums, may have any other default.
         if (form is NumberForm && value is not string)
             return $"({form.Type})({(value is true ? "true" : Convert.ToString(value, Culture))})";
         ReportFault(parameter, "can mean a number other than zero when it is absent, and nothing else");
@@ -160,7 +177,7 @@ internal sealed class DeclarationReader
     /// <summary>Whether a record has a field of the type <paramref name="target"/>, at any depth.</summary>
     private static bool Contains(INamedTypeSymbol type, INamedTypeSymbol target, ISet<ISymbol> visited)
     {
-        // The copy constructor of a record is not public.
+        // Taking only public constructors leaves out the record's copy constructor, whose parameter is the type itself.
         var constructors = type.InstanceConstructors.Where(each => each.DeclaredAccessibility == Accessibility.Public);
         foreach (var parameter in constructors.SelectMany(each => each.Parameters))
         {

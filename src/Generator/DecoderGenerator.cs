@@ -4,6 +4,13 @@ namespace Ocf.Generator;
 /// Generates the method that decodes a declared type. Fields may come in any order. If a field occurs twice the last
 /// one wins, and unknown fields are skipped.
 /// </summary>
+/// <remarks>
+/// The format is that of Protocol Buffers, in which each value follows a key made of its field's number and wire type.
+/// The generated method declares a local for each field, reads keys in a loop with one <c>case</c> for each, and then
+/// calls the record's constructor. A field's cardinality is one value, an optional value, or a list. Its form says how
+/// one value is encoded. If the form "starts as null", the local is null until the field is read, and an absent field
+/// is either an error (if the form is required) or replaced by an empty value, in a local with the suffix "Whole".
+/// </remarks>
 internal static class DecoderGenerator
 {
     public static void Add(Code code, Declaration type)
@@ -27,6 +34,7 @@ internal static class DecoderGenerator
         code.Line("return made;").Line("}");
     }
 
+    /// <summary>Declares the local that collects a field's value. A list also gets a count of its elements.</summary>
     private static void AddLocal(Code code, Field field)
     {
         var type = field.Form.Type;
@@ -39,6 +47,7 @@ internal static class DecoderGenerator
         });
     }
 
+    /// <summary>Adds the <c>case</c> labels that read one field.</summary>
     private static void AddCases(Code code, Field field)
     {
         if (field.Cardinality != Count.List)
@@ -47,10 +56,12 @@ internal static class DecoderGenerator
             return;
         }
 
+        // MakeRoom allocates the array at the first element, and returns false if the list exceeds its maximum.
         var ensureCapacity =
             $"if (reader.MakeRoom(ref {field.LocalName}, key, {field.Max}, {(field.IsPackedList ? "true" : "false")}))";
         var readElement = $"{field.LocalName}[{field.LocalName}Count++] = {field.Form.ReadExpression};";
-        // As in protobuf, a list of numbers is accepted both packed and with one field for each element.
+        // As in protobuf, a list of numbers is accepted both packed (all elements after one key, between Enter and
+        // Leave) and with one key for each element.
         if (field.IsPackedList)
             AddCase(code, field.Key, ensureCapacity, "{", "var rest = reader.Enter();",
                 $"while (!reader.IsAtEnd) {readElement}",

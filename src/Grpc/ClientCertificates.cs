@@ -9,6 +9,10 @@ namespace Ocf.Grpc;
 /// A snapshot of the client certificates in the <c>--clients</c> folder. Each certificate is pinned, so no certificate
 /// authority can grant a right, and deleting a file revokes it. A file or folder with a problem grants nothing.
 /// </summary>
+/// <remarks>
+/// The folder has a subfolder for each access right (<c>read</c>, <c>use</c> and <c>administer</c>), with one file
+/// <c>NAME.crt</c> for each client. Pinned means that a client is recognised by the fingerprint of its certificate.
+/// </remarks>
 internal sealed partial class ClientCertificates
 {
     private const int MaxFiles = 4096, MaxFileBytes = 65536;
@@ -27,6 +31,7 @@ internal sealed partial class ClientCertificates
 
     public string Folder { get; }
 
+    /// <summary>A message for each file or folder that could not be used.</summary>
     public List<string> Problems { get; } = [];
 
     /// <summary>Returns an error message if the certificate is outside its validity period, or else null.</summary>
@@ -79,7 +84,8 @@ internal sealed partial class ClientCertificates
         if (!FileNamePattern().IsMatch(Path.GetFileName(file)))
             throw new IOException("name it NAME.crt, with at most 20 letters, digits, '.', '_' or '-' in NAME");
         var target = File.ResolveLinkTarget(Path.GetFullPath(file), returnFinalTarget: true)?.FullName ?? file;
-        // Check the length first: a named pipe has none, and opening it would block all later revocations.
+        // Check the length before opening the file. A named pipe has the length zero, and opening one would block this
+        // scan, and with it all later ones, so that no certificate could be revoked any more.
         var text = new FileInfo(target).Length is > 0 and <= MaxFileBytes ? File.ReadAllText(target) : "";
         var hasOneCertificate = PemEncoding.TryFind(text, out var pem)
             && text[pem.Label] == "CERTIFICATE"

@@ -13,6 +13,12 @@ namespace Ocf.Grpc;
 /// Implements the gRPC service of <c>ocf_v1.proto</c> with the .NET client library. The contracts of the methods are
 /// documented in that file.
 /// </summary>
+/// <remarks>
+/// Each method runs its body through <c>ServeAsync</c>, which supplies a cluster client with the caller's rights, and a
+/// token that ends the call. A hold is a lock, semaphore permit, lead, ephemeral key or queue message that the caller
+/// has for as long as its streaming call stays open. The caller's <c>Holds</c> and <c>Takes</c> list its open calls by
+/// id, so that another call can release a hold, or withdraw a <c>Take</c> that is waiting for a queue message.
+/// </remarks>
 internal sealed class CoordinationService : Coordination.CoordinationBase
 {
     private static readonly TimeSpan MaxTimeToLive = TimeSpan.FromDays(365);
@@ -77,6 +83,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             var name = Required(request.Name, "name");
             var mode = request.Shared ? LockMode.ProtectedRead : LockMode.Exclusive;
             var options = new LockOptions { Program = GetCaller(context).Name };
+            // Null means to wait without limit.
             var timeout = ParseWait(request.HasWaitSeconds, request.WaitSeconds, allowZero: true);
             var hold = timeout is { } wait
                 ? await cluster.Locks.TryAcquireAsync(name, mode, wait, options, stop) ?? throw NotGrantedError(name)
@@ -180,6 +187,7 @@ internal sealed class CoordinationService : Coordination.CoordinationBase
             {
                 var queue = cluster.Queue(Required(request.Queue, "queue"));
                 var wait = ParseWait(request.HasWaitSeconds, request.WaitSeconds, allowZero: false);
+                // The withdrawn token is cancelled when the client calls Withdraw with this request's id.
                 using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop, withdrawn);
                 var delivery =
                     await RunWithTimeoutAsync(

@@ -13,8 +13,10 @@ public sealed class EarlierRelease(string commit)
     // In both scripts, $1 is the repository, $2 the release's folder, $3 the commit and $4 the project.
     private const string FindCommitScript = """[ -e "$2" ] || git -C "$1" cat-file -e "$3" """;
 
-    // Skip the analyzers: they would double the build time, and this commit has already passed them. The compiler
-    // server outlives the build, so it must not inherit the lock.
+    // Extracts the commit unless the folder exists, and builds the project unless the marker file "$4.built" exists.
+    // Several runs may do this at once, so the tree is extracted under a temporary name and then renamed, and the build
+    // holds a file lock on descriptor 9. The compiler server outlives the build, so "9>&-" keeps it from inheriting
+    // that lock. The analyzers are skipped: they would double the build time, and this commit has already passed them.
     private const string BuildScript =
         """
         if [ ! -e "$2" ]; then
@@ -83,6 +85,7 @@ public sealed class EarlierRelease(string commit)
     /// <summary>Runs one of this class's shell scripts, and returns its exit code.</summary>
     private async Task<int> RunScriptAsync(string script, string project)
     {
+        // After the script, "sh" becomes $0, and the remaining arguments become $1 to $4.
         using var shell = Process.Start("/bin/sh", ["-c", script, "sh", Repository, Folder, commit, project]);
         await shell.WaitForExitAsync().ConfigureAwait(false);
         return shell.ExitCode;

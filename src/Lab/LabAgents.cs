@@ -11,9 +11,13 @@ namespace Ocf.Lab;
 /// <summary>
 /// Installs the agents of a lab. The resource agents are Debian's unmodified <c>Dummy</c> and <c>Stateful</c>, which
 /// keep a state file on the node where they run. Each is wrapped by a shell script that appends every action and its
-/// result to <see cref="ActionLog"/>, which all nodes share, and injects the failures that a scenario asks for. In a
-/// comparison of stacks the wrapper runs <c>recorder.sh</c> instead.
+/// result to <see cref="ActionLog"/>, which all nodes share, and injects the failures that a scenario asks for.
 /// </summary>
+/// <remarks>
+/// A stack is the cluster software that the lab runs: Ocf or Pacemaker. A comparison runs one scenario on both, and
+/// compares their agent calls. The lab is then "recording": the wrapper runs <c>recorder.sh</c>, which logs each call
+/// to <see cref="CallLog"/>, instead of a Debian agent.
+/// </remarks>
 internal sealed class LabAgents
 {
     private const string Provider = "ocf:heartbeat:";
@@ -55,9 +59,10 @@ internal sealed class LabAgents
 
     public string FenceFolder => Path.Combine(_folder, "fence-agents");
 
+    /// <summary>The socket on which the lab's fence agent reaches the emulated power switches.</summary>
     public string SwitchSocket => Path.Combine(_folder, "switch.sock");
 
-    /// <summary>The log of agent actions on all nodes. It has nothing to do with a quorum witness.</summary>
+    /// <summary>The log of agent actions on all nodes. Despite its file name, it is not a quorum witness.</summary>
     public string ActionLog => Path.Combine(_folder, "witness");
 
     public string CallLog => Path.Combine(_folder, "calls");
@@ -103,8 +108,10 @@ internal sealed class LabAgents
     /// </summary>
     public static string StateFile(Resource resource, bool isRecording)
     {
+        // The recorder can change a reloadable parameter while the resource runs, so that must not change the name.
         var parameters = resource.Parameters.Where(each => !isRecording || !IsReloadable(each)).ToList();
-        if (resource.Instance is not null || parameters.Count == 0) return $"{StateFolder}/lab-{resource.Id}.state";
+        var hasNoDigest = resource.Instance is not null || parameters.Count == 0;
+        if (hasNoDigest) return $"{StateFolder}/lab-{resource.Id}.state";
         var text = string.Concat(parameters.OrderBy(each => each.Key, StringComparer.Ordinal));
         var digest = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 4);
         return $"{StateFolder}/lab-{resource.Id}.state@{digest}";
@@ -116,7 +123,10 @@ internal sealed class LabAgents
     public static bool IsReloadable(KeyValuePair<string, string> parameter) =>
         parameter.Key.StartsWith("reloadable", StringComparison.Ordinal);
 
-    /// <summary>Returns the scenario's id for a resource of the lab's cluster file.</summary>
+    /// <summary>
+    /// Returns the scenario's id for a resource of the lab's cluster file. It is read from the path of the state file,
+    /// which keeps that id even after the resource is renamed.
+    /// </summary>
     public static string ScenarioIdOf(Resource deployed)
     {
         var file = deployed.Parameters.First(each => each.Key == "state").Value;
@@ -153,6 +163,8 @@ internal sealed class LabAgents
             ResourceFaultKind.Partial => "partial",
             _ => "exit",
         };
+        // A fault without a count of remaining calls is one "always" file for each node. Otherwise each remaining call
+        // gets a "once" file, which the wrapper deletes when it applies the fault.
         var recurrence = fault.Remaining is null ? "always" : "once";
         var files = new List<string>();
         foreach (var node in nodes)
@@ -170,6 +182,12 @@ internal sealed class LabAgents
     }
 
     /// <summary>Returns the wrapper script for an agent.</summary>
+    /// <remarks>
+    /// The script's <c>say</c> appends a line to the action log, except for monitors and meta-data. The loop applies
+    /// the first fault file of this node, resource and action, as <see cref="InjectFault"/> wrote it. Unless the fault
+    /// exits or hangs, the script then runs the action. A "partial" fault lets it run, but replaces its exit code. The
+    /// script's own braces are written as interpolated one-character strings, because the literal is interpolated.
+    /// </remarks>
     /// <param name="agent">Shell code that defines <c>serve</c>, which carries out the action.</param>
     private string CreateWrapperScript(string agent) => $"""
         #!/bin/sh

@@ -33,8 +33,10 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     private string PidFile => Path.Combine(folder, "apply.pid");
 
+    /// <summary>Requests a change. It replaces any change that is still waiting.</summary>
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
+        // If the waiting change has never been tried, note in the timeline that it is superseded.
         if (_pending is { Attempts: 0 }) lab.Report(node: null, CommandTimelineEntries.FileReplaced);
         _pending = new RequestedChange(edited, change, Attempts: 0);
         if (!IsBusy) StartNextChange();
@@ -53,6 +55,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     /// </summary>
     private static string CreatePadding(ClusterChange change) =>
         change.HasLongComment
+            // Base64 turns three bytes into four characters.
             ? $"# {Convert.ToBase64String(RandomNumberGenerator.GetBytes(change.CommentBytes / 4 * 3))}\n"
             : "";
 
@@ -62,6 +65,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         if (IsBusy) lab.Loop.When(() => FindContactNode() is not null, RunPendingChange);
     }
 
+    /// <summary>Returns a configured member that is up, is not paused and has quorum; null if there is none.</summary>
     private LabNode? FindContactNode() => lab.Nodes.FirstOrDefault(
         node => lab.Cluster.MemberNodes.Contains(node.Id) && lab.Truth.OwesAnswers(node.Id));
 
@@ -74,6 +78,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         File.WriteAllText(file, LabClusterFile.Write(deployed) + CreatePadding(pending.Change));
         File.Delete(PidFile);
         _isCommandRunning = true;
+        // lab.Pacemaker is null if the nodes run Ocf.
         var command = lab.Pacemaker?.CommandToApply(deployed, contactNode)
             ?? $"{LabProgram.Current.QuotedCommand} {Command} {file} --socket {contactNode.ControlSocket}";
         shell.Start($"echo $$ > {PidFile}; exec {command}", result => lab.Loop.Post(() => OnEnded(pending, result)));
@@ -84,7 +89,8 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         _isCommandRunning = false;
         if (result.End == ChildEnd.Signalled)
         {
-            // The command prints the difference only after the cluster has committed the change.
+            // The command was killed. It prints the difference only after the cluster has committed the change, so any
+            // output shows that the change is in force.
             if (result.Output != "") UpdateExpectations(pending);
             StartNextChange();
             return;
@@ -101,6 +107,8 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         }
 
         var reason = $"{LastLine(result.Output)}; {LastLine(result.Error)}";
+        // Under Pacemaker every failure counts as a refusal. Under Ocf the outcome is unknown, unless the error says
+        // that nothing was changed.
         var isRefused = lab.Pacemaker is not null
             || result.Error.Contains("nothing was changed", StringComparison.Ordinal);
         lab.Report(
@@ -114,8 +122,9 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
     }
 
     /// <summary>
-    /// Updates what the checkers expect after a change was applied. <c>LabTruth</c> keeps the scenario's indexes, so a
-    /// removed group counts as disabled, and as enabled again when a later change brings it back.
+    /// Updates what the checkers expect after a change was applied. They refer to groups by their indexes in the
+    /// scenario, so <c>lab.Cluster</c> must not lose or reorder any. A removed group therefore stays in it, and is
+    /// recorded as disabled by an operator, and as enabled again when a later change brings it back.
     /// </summary>
     private void UpdateExpectations(RequestedChange pending)
     {
@@ -123,6 +132,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         var indexPreservingChange =
             pending.Change with { Removed = null, IsReversed = false, Devices = [], Alias = null, Groups = [] };
         lab.Cluster = indexPreservingChange.AppliedTo(pending.Edited);
+        // Started means that the configuration wants the group to run.
         if (_removedGroup is { } previouslyRemoved && lab.Cluster.Groups[previouslyRemoved].Started)
             lab.Truth.Intents
                 .RecordCommand(OperatorAction.Enable, node: default, previouslyRemoved, racesEarlierCommand: false);
@@ -135,5 +145,6 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     private static string LastLine(string text) => text.Trim().Split('\n')[^1];
 
+    /// <summary>A change, the configuration that it applies to, and how many attempts at it have failed.</summary>
     private sealed record RequestedChange(ClusterConfiguration Edited, ClusterChange Change, int Attempts);
 }

@@ -10,6 +10,11 @@ namespace Ocf.Lab;
 /// scenario performs on them. It must be created inside the namespaces that <see cref="LabLauncher"/> sets up. All
 /// members run on the loop's thread unless stated otherwise.
 /// </summary>
+/// <remarks>
+/// A stack is the cluster software that the machines run: Ocf or Pacemaker. A comparison runs one scenario on both, and
+/// records their agent calls (<see cref="IsRecording"/>). <see cref="Truth"/> is what the lab has observed, against
+/// which the run is judged.
+/// </remarks>
 internal sealed class LabCluster : IDisposable
 {
     private static readonly TimeSpan JoinTimeout = TimeSpan.FromMinutes(3);
@@ -25,7 +30,8 @@ internal sealed class LabCluster : IDisposable
         LabStack stack, bool isRecording = false)
     {
         IsRecording = isRecording;
-        // Comparisons poll less often, because many run at once and a log records the order of their calls.
+        // Comparisons poll every 50 ms instead of every 4, because many run at once. They lose nothing by that, as the
+        // order of the agent calls comes from a log and not from polling.
         Loop = new LabLoop(TimeSpan.FromMilliseconds(isRecording ? 50 : 4));
         Cluster = scenario.Cluster;
         _folder = folder;
@@ -56,8 +62,8 @@ internal sealed class LabCluster : IDisposable
         ClusterKey.Create(keyFile);
         Witnesses = new LabWitnesses(shell, Nodes, folder, ClusterKey.Load(keyFile, LabClusterFile.NameOf(Cluster)));
         Deployed = Deploy(Cluster, new ClusterChange());
-        // Start with all resources stopped. Otherwise a node that boots a moment late would get no resources, and under
-        // only one of the stacks.
+        // In a comparison, start Ocf with all resources stopped, until Boot applies the real configuration. Otherwise a
+        // node that boots a moment late would get no resources under Ocf, and the stacks would differ.
         if (isRecording && stack == LabStack.Ocf)
             Deployed = Deployed with { Properties = Deployed.Properties with { StopAllResources = true } };
         Pacemaker = stack == LabStack.Pacemaker ? new PacemakerStack(this, shell, folder) : null;
@@ -79,8 +85,10 @@ internal sealed class LabCluster : IDisposable
     /// <summary>Whether the agents record their calls, for a comparison of stacks.</summary>
     public bool IsRecording { get; }
 
+    /// <summary>The agent calls that were recorded for a comparison.</summary>
     public CallLog Calls { get; }
 
+    /// <summary>Tracks whether the cluster is at rest, which means that it has finished reacting.</summary>
     public LabRestTracker Rest { get; }
 
     public LogFormat LogFormat { get; init; }
@@ -145,11 +153,14 @@ internal sealed class LabCluster : IDisposable
             Loop.Run(() => Rest.IsAtRest || IsAnyDaemonDown() || Loop.Now > JoinTimeout, Check, Truth.Observed);
             if (!Rest.IsAtRest || IsAnyDaemonDown())
                 throw new IOException("the nodes have formed no cluster; --logs DIR keeps their logs");
+            // All nodes have joined, so give the cluster its resources. For Ocf, an empty change applies the scenario's
+            // configuration, which ends StopAllResources.
             if (Pacemaker is not null) Pacemaker.Configure();
             else Changes.Apply(Cluster, new ClusterChange());
             Rest.Disturb();
         }
 
+        // The scenario's time begins now, after the boot.
         Loop.RestartClock();
 
         bool IsAnyDaemonDown() => Nodes.Any(node => node.DaemonProcessId == 0);
@@ -161,7 +172,8 @@ internal sealed class LabCluster : IDisposable
         if (!IsRecording && Pacemaker is null) return Truth.Check();
         Calls.Check();
         // Use | and not ||, because every check must run.
-        return (Pacemaker?.Check() ?? false) | Truth.Check() | Rest.Check();
+        var hasPacemakerChanged = Pacemaker?.Check() ?? false;
+        return hasPacemakerChanged | Truth.Check() | Rest.Check();
     }
 
     public bool IsPowered(string name) => Cluster.FindNode(name) is { } node && Nodes[node.Index].HasPower;
@@ -219,6 +231,10 @@ internal sealed class LabCluster : IDisposable
     /// <summary>Returns a node's cluster file. Each has its own, because a node rewrites it after a change.</summary>
     public string ClusterFileOf(LabNode node) => Path.Combine(_folder, $"cluster-{node.Name}.yaml");
 
+    /// <summary>
+    /// Marks each node that is cut off from any other as troubled, and a fully connected node as healthy again if its
+    /// daemon is running and not paused.
+    /// </summary>
     private void OnCablesChanged()
     {
         foreach (var node in Nodes)
@@ -234,7 +250,8 @@ internal sealed class LabCluster : IDisposable
     {
         if (!node.HasPower || node.DaemonProcessId != 0) return;
         Truth.RecordDaemonEnded(node.Id);
-        // A negative code means that the daemon has been started again, and that its end is not recorded yet.
+        // A negative code means that the daemon has been started again since, and that the exit code of that new
+        // incarnation is not recorded yet.
         if (node.LastExitCode < 0) return;
         var reason = $"has its cluster process end with exit code {node.LastExitCode}";
         Report(node.Id, new DaemonChanged(IsRunning: false, reason));

@@ -19,7 +19,10 @@ internal sealed class LabNode(
 
     private static readonly TimeSpan BootTimeout = TimeSpan.FromSeconds(20);
 
+    // Guards the incarnation and the exit code against OnDaemonEnded, which runs on another thread.
     private readonly object _gate = new();
+
+    // Set when the machine's unshare process has ended, and with it all processes of the machine.
     private ManualResetEventSlim _poweredOff = new(true);
 
     /// <summary>The process id of the nsenter that is the daemon's parent, or 0 if it is not known yet.</summary>
@@ -77,19 +80,25 @@ internal sealed class LabNode(
     /// <summary>A path inside the machine, as the lab sees it.</summary>
     public string ToHostPath(string path) => $"/proc/{InitProcessId}/root{path}";
 
-    /// <summary>The command that runs a shell script inside the machine.</summary>
+    /// <summary>
+    /// The command that runs a shell script inside the machine. Without power it is <c>false</c>, which just fails.
+    /// </summary>
     public string CommandToRunInside(string script) =>
         HasPower ? $"nsenter -t {InitProcessId} -a sh -ec {LabShell.Quote(script)}" : "false";
 
+    /// <summary>Creates the machine's namespaces, waits until it has booted, and connects it to the network.</summary>
     public void PowerOn()
     {
         if (HasPower) return;
         Directory.CreateDirectory(folder);
         var poweredOff = new ManualResetEventSlim(false);
         _poweredOff = poweredOff;
+        // This script is process 1. It sets the machine up, creates /run/booted, and then idles in "wait", which reaps
+        // orphaned processes.
         var script = $"hostname {Name}; mount -t tmpfs tmpfs /run; mkdir -m 1755 /run/resource-agents; " +
             $"ln -s {SharedFolder} {SharedInside}; touch /run/booted; while :; do sleep 86400 & wait $!; done";
         var pidFile = Path.Combine(folder, "power");
+        // The shell writes its process id to the file, and then becomes unshare, whose child is process 1.
         shell.Start(
             $"echo $$ > {pidFile}; " +
             "exec unshare --net --pid --mount --uts --ipc --fork --kill-child=SIGKILL --mount-proc " +
@@ -141,6 +150,7 @@ internal sealed class LabNode(
             result => OnDaemonEnded(incarnation, result));
         _nsenterProcessId = 0;
         var began = Stopwatch.GetTimestamp();
+        // Find the daemon, which is nsenter's child. An exit code of zero or more means that it has already ended.
         while (DaemonProcessId == 0 && Stopwatch.GetElapsedTime(began) < BootTimeout && LastExitCode < 0)
         {
             if (_nsenterProcessId == 0) _nsenterProcessId = ReadPidFile(pidFile);

@@ -24,14 +24,20 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
 
     public bool IsBusy => _pendingCount > 0;
 
+    /// <summary>
+    /// Sends an operator command. Depending on the action, <paramref name="subject"/> is the index of a resource or of
+    /// a group in the scenario, or is unused. A <paramref name="lifetime"/> of zero means that it does not expire.
+    /// </summary>
     public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
+        // Record what the operator wants, so that the checkers expect it.
         lab.Truth.Intents.RecordCommand(
             action, node, subject, racesEarlierCommand: _pendingCount > 0, hasLifetime: lifetime != default);
         var kind = OperatorActionKind.Of(action);
         var subjectKind = kind.Subject;
         var nodeName =
             subjectKind is OperatorSubject.Node or OperatorSubject.GroupAndNode ? lab.Cluster.NameOf(node) : "";
+        // A change of the configuration may have renamed the resource or group, so look up its current id.
         var resourceId = subjectKind switch
         {
             OperatorSubject.Node => "",
@@ -40,11 +46,13 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
         };
         // A scenario's leave cannot be vetoed, and its move stays in force even if it cannot happen at once.
         var isForced = action is OperatorAction.Leave or OperatorAction.Move;
+        // IsForAnyLife lets a leave apply to whichever incarnation of the node is running.
         var order = new OrderGiven(
             action, nodeName, resourceId, Timeout, IsToBeCarriedOut: true, Lifetime: lifetime, IsForced: isForced,
             IsForAnyLife: true);
         var text = CommandTimelineEntries.FormatCommand(new OperatorCommand(action, node, subject), lab.Cluster);
         var preferred = subjectKind == OperatorSubject.Node ? lab[node] : ChooseContactNode();
+        // A node of an earlier release gets the command as a line of JSON.
         _ = AskAsync(preferred, text, contact => contact.RunningProgram.IsEarlierRelease
             ? JsonLineCommands.SendAsync(contact.ControlSocket, order, shutdown)
             : DeclaredCommands.SendAsync(contact.ControlSocket, order, shutdown));
@@ -77,9 +85,11 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
             var answer = send(contactNode);
             void Check() => CheckAnswered(answer, contactNode, text, wasPaused: false);
             lab.Loop.Post(() => lab.Loop.After(Timeout + Grace, Check));
-            Report(await answer.ConfigureAwait(false) is { } result
+            // The result is null if nothing accepts a connection on the node's socket.
+            var result = await answer.ConfigureAwait(false);
+            Report(result is { } outcome
                 ? CommandTimelineEntries.ForOutcome(
-                    text, result.Outcome, result.Reason, result.WasSoAlready, result.Shortfall)
+                    text, outcome.Outcome, outcome.Reason, outcome.WasSoAlready, outcome.Shortfall)
                 : CommandTimelineEntries.NoEffect(text, $"{contactNode.Name} does not listen"));
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
@@ -97,7 +107,10 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
         if (outcomeEvent is not null) lab.Loop.Post(() => lab.Report(node: null, outcomeEvent));
     }
 
-    /// <summary>Records an offence if the answer has not arrived. A paused node is given more time.</summary>
+    /// <summary>
+    /// Sets <see cref="FirstMissedAnswer"/> if the answer has not arrived. While the node is paused, and once more
+    /// after that, the check is repeated later instead.
+    /// </summary>
     /// <param name="wasPaused">Whether the node was paused at the previous check.</param>
     private void CheckAnswered(Task answer, LabNode contactNode, string text, bool wasPaused)
     {

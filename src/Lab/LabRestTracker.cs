@@ -8,6 +8,7 @@ namespace Ocf.Lab;
 /// </summary>
 internal sealed class LabRestTracker(LabCluster lab)
 {
+    // When the current rest period began, on the clock lab.Loop.Age. Null while the cluster is busy.
     private TimeSpan? _atRestSince;
 
     public bool IsAtRest => _atRestSince is not null;
@@ -31,12 +32,14 @@ internal sealed class LabRestTracker(LabCluster lab)
     public bool Check()
     {
         var up = lab.Cluster.AllNodes.Where(lab.Truth.IsUp);
+        // The cluster is busy during an agent call, a fencing request, a boot, a change of the configuration or an
+        // operator command, and while any node is not idle.
         var isBusy = lab.Calls.IsBusy
             || lab.Truth.PendingSwitchRequests > 0
             || !lab.Truth.Booting.IsEmpty
             || lab.Changes.IsBusy
             || (lab.Pacemaker?.Operator.IsBusy ?? lab.Operator.IsBusy)
-            || up.Where(node => IsIdle(node, up)) != up;
+            || !AreAllIdle(up);
         var wasBusy = !IsAtRest;
         if (isBusy == wasBusy) return false;
         _atRestSince = isBusy ? null : lab.Loop.Age;
@@ -44,10 +47,13 @@ internal sealed class LabRestTracker(LabCluster lab)
     }
 
     /// <summary>
-    /// Returns the longest monitor interval. The export to Pacemaker adds a second for a promoted instance.
+    /// Returns the interval of a resource's ordinary monitor. For a promotable resource it adds a second, as the export
+    /// to Pacemaker does for the monitor of the promoted instance.
     /// </summary>
     private static TimeSpan IntervalOf(Resources.Resource resource) =>
         resource.Monitor + TimeSpan.FromSeconds(resource.IsPromotable ? 1 : 0);
+
+    private bool AreAllIdle(NodeSet up) => up.Where(node => IsIdle(node, up)) == up;
 
     /// <summary>
     /// Whether the node's view holds exactly the nodes that it can reach, and the view's coordinator has nothing to do.

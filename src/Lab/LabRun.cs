@@ -5,6 +5,12 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>One run of a scenario on real nodes, from its beginning to its end.</summary>
+/// <remarks>
+/// The run boots the lab, starts the scenario's steps and clients, and then runs the lab's event loop. After anything
+/// has happened, it evaluates the invariants (<c>Promise</c> in the API), the scenario's claims, and the meters, which
+/// measure values such as downtime. It ends at a failure, at the time limit, or once all steps and clients are done and
+/// the cluster has stayed recovered for a while.
+/// </remarks>
 public sealed class LabRun
 {
     /// <summary>How long the cluster must stay fully recovered after the last step before the run ends.</summary>
@@ -14,16 +20,25 @@ public sealed class LabRun
     private readonly ulong _seed;
     private readonly LabCluster _lab;
     private readonly StepDriver _steps;
+
+    // The workloads that send commands to a component, and those that use the client protocol.
     private readonly CommandWorkloadRunner _commandClients;
     private readonly IClientWorkload[] _clients;
+
     private readonly ClaimJudge _claims;
     private readonly PromiseJudge _invariants;
     private readonly MeterPanel _meters;
     private readonly ComponentStatusWatcher _components;
     private readonly List<KeyEvent> _timeline = [];
     private readonly Action<KeyEvent> _listener;
+
+    // Since when the cluster has been fully recovered after the last step; null while it is not.
     private TimeSpan? _recoveredSince;
+
+    // The deadline of a claim for which a timer was last set.
     private TimeSpan? _nextDeadline;
+
+    // Set when a step ends the run early.
     private bool _isStopped;
 
     private LabRun(
@@ -50,6 +65,7 @@ public sealed class LabRun
             _lab.Truth, scenario.Testbed, scenario.Expect, offence => Report(node: null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
         _components = new ComponentStatusWatcher(_lab.Truth, scenario.Testbed.Story, Report);
+        // The stage carries out the steps. Before each fault it exempts the invariants that cannot hold under it.
         var stage = new LabStage(
             _lab, decision => _invariants.Excuse(decision.Verb), _invariants.Fail, () => _isStopped = true);
         _steps = new StepDriver(scenario.Steps, stage, _claims);
@@ -68,6 +84,7 @@ public sealed class LabRun
     {
         if (stack == LabStack.Pacemaker)
         {
+            // Keep only the invariants that can be judged under Pacemaker.
             Promise[] judged = [.. scenario.Expect.Promises.Where(PacemakerLimits.IsJudged)];
             scenario = scenario with { Expect = scenario.Expect with { Promises = judged } };
         }
@@ -86,9 +103,11 @@ public sealed class LabRun
         loop.Run(IsOver, _lab.Check, Evaluate);
         var values = _meters.Finish();
         var forLimits = _meters.GetValuesForLimits(values);
-        // The simulator leaves a trigger that never fires to other seeds. The lab has only this run, so report it.
+        // A step whose trigger never fired is no error in the simulator, where other seeds may fire it. The lab has
+        // only this run, so report the step.
         if (loop.Now >= _scenario.Limit && (_steps.BlockingStep ?? _steps.FirstUnstartedStep) is { } step)
             _invariants.RecordUnfinishedStep(step);
+        // Cut short means that the run reached its time limit after its last fault.
         var isCutShort = loop.Now >= _scenario.Limit && !_steps.HasActiveSteps && AreClientsDone;
         return new LabResult(
             _seed, _claims.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, forLimits),
@@ -106,6 +125,7 @@ public sealed class LabRun
         _invariants.Look(Aspect.All);
         _claims.Observe(now, _lab.Truth);
         _meters.Look();
+        // All observers have now seen the new events, so clear them.
         _lab.Truth.Observed();
         if (_claims.NextDeadline is not { } deadline || deadline == _nextDeadline) return;
         _nextDeadline = deadline;
@@ -121,7 +141,8 @@ public sealed class LabRun
         if (_isStopped || now >= _scenario.Limit || _invariants.AnyFailed || _claims.AnyFailed) return true;
         if (!_steps.AllDone || !AreClientsDone) return false;
         if (_lab.Pacemaker is not null) return _lab.Rest.IsSettled && _claims.AllDecided;
-        if (!_invariants.IsComplete(now - _steps.LastActivity))
+        var isRecovered = _invariants.IsComplete(now - _steps.LastActivity);
+        if (!isRecovered)
         {
             _recoveredSince = null;
             return false;
@@ -140,6 +161,7 @@ public sealed class LabRun
         _listener(keyEvent);
     }
 
+    /// <summary>Lists the resources for which the lab runs its own agent instead of the scenario's.</summary>
     private List<string> ListReplacedAgents() =>
         [.. _scenario.Cluster.Resources.Where(each => each.Agent != LabAgents.GetAgentName(each))
             .Select(each => $"{each.Id} ({each.Agent})")];

@@ -8,6 +8,12 @@ namespace Ocf.Lab;
 /// Emulates the lab's power switches, including the faults that scenarios inject into them. Everything runs on the
 /// lab's thread except the delays.
 /// </summary>
+/// <remarks>
+/// A request comes from a fence agent on one node (<c>By</c>), and names a device and the node to switch
+/// (<c>Plug</c>). A device either feeds one of a node's power supplies, and the node loses power once all of them are
+/// cut, or it cuts the node's storage and leaves it running. A dead board is the fault of a management board that
+/// shares the node's power, and so stops answering when the node has lost that.
+/// </remarks>
 internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
 {
     // The exit codes of a fence agent. For "status", success means that the node is on.
@@ -15,6 +21,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     private const int ExitError = 1;
     private const int ExitIsOff = 2;
 
+    /// <summary>For each device, the faults that are currently injected into it.</summary>
     private readonly List<DeviceFault>[] _faults =
         [.. scenario.Cluster.Fencing.Select(_ => new List<DeviceFault>())];
 
@@ -40,13 +47,20 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         return request.Action switch
         {
             "off" => await OffAsync(request, target, agentDisconnected).ConfigureAwait(false),
-            "reboot" when await OffAsync(request, target, agentDisconnected).ConfigureAwait(false) != ExitSuccess =>
-                ExitError,
-            "on" or "reboot" => await lab.Loop.InvokeAsync(() => SwitchOn(target)).ConfigureAwait(false),
+            "reboot" => await RebootAsync(request, target, agentDisconnected).ConfigureAwait(false),
+            "on" => await lab.Loop.InvokeAsync(() => SwitchOn(target)).ConfigureAwait(false),
             "status" => await StatusAsync(request, target, agentDisconnected).ConfigureAwait(false),
             "monitor" => ExitSuccess,
             _ => ExitError,
         };
+    }
+
+    private async Task<int> RebootAsync(
+        SwitchRequest request, (NodeId Node, int Device) target, CancellationToken agentDisconnected)
+    {
+        var offExitCode = await OffAsync(request, target, agentDisconnected).ConfigureAwait(false);
+        if (offExitCode != ExitSuccess) return ExitError;
+        return await lab.Loop.InvokeAsync(() => SwitchOn(target)).ConfigureAwait(false);
     }
 
     /// <summary>Returns the node and the device index that a request names, or null if either is unknown.</summary>
@@ -90,8 +104,10 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         ForgetStaleCuts(target.Node);
         lab.Truth.PendingSwitchRequests++;
         var requester = lab.Cluster.FindNode(request.By) ?? target.Node;
+        // Use the first fault that applies to this requester. A dead board applies only while the target is off.
         var fault = _faults[target.Device].Find(each => each.Affects(requester)
             && (each.Kind != DeviceFaultKind.BoardDead || IsBoardDead(target)));
+        // Remaining is null for a fault that lasts until it is removed, and then stays null.
         if (fault is not null) fault.Remaining--;
         var delay = fault?.Kind switch
         {
@@ -139,7 +155,8 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         if (!CutSupply(target.Node, target.Device, $"is fenced by {request.By}"))
         {
             lab.Truth.PendingSwitchRequests--;
-            return ExitSuccess; // The other power supply still feeds it.
+            // Another power supply still feeds the node. The switch succeeds, but no fencing is recorded yet.
+            return ExitSuccess;
         }
 
         RecordFencing(request, FencingKind.Cut, PowerOutcome.Off);
@@ -208,10 +225,12 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         return await lab.Loop.InvokeAsync(() => GetStatus(request, target)).ConfigureAwait(false);
     }
 
+    /// <summary>Whether the device has a fault of this kind that has not used up its count of requests.</summary>
     private bool HasFault(DeviceFaultKind how, (NodeId Node, int Device) target) =>
         _faults[target.Device].Exists(each => each.Kind == how && each.Remaining != 0);
 
-    // The management board keeps its power if it was the board itself that switched the chassis off.
+    // The board is dead if the node has lost its power in some other way than through this device. If the board itself
+    // switched the node off, it keeps its own power.
     private bool IsBoardDead((NodeId Node, int Device) target) =>
         !lab.Truth.HasPower(target.Node) && !_cutByDevice[target.Device].Contains(target.Node);
 
@@ -237,6 +256,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
             lab.Report(requester, new FenceAnswered(target.Node, PowerOutcome.Off));
         ForgetStaleCuts(observedNode);
         var isPoweredOff = !LeavesPower(target.Device) && !lab.Truth.HasPower(observedNode);
-        return isLying || isPoweredOff || _cutByDevice[target.Device].Contains(observedNode) ? ExitIsOff : ExitSuccess;
+        var isCutByThisDevice = _cutByDevice[target.Device].Contains(observedNode);
+        return isLying || isPoweredOff || isCutByThisDevice ? ExitIsOff : ExitSuccess;
     }
 }

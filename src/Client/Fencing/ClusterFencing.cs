@@ -10,6 +10,11 @@ namespace Ocf.Client;
 public sealed record DeviceTest(string Device, string Target, string Problem);
 
 /// <summary>Fences nodes, and tests the devices that do it (paper 4.4.3). For administrators.</summary>
+/// <remarks>
+/// A command needs two requests. The first names no incarnation (<c>Life</c> in the protocol), does nothing, and is
+/// answered with the node's newest one. The second names that incarnation, so it cannot affect a node that has
+/// restarted in between. A caller that already knows the incarnation skips the first.
+/// </remarks>
 public sealed class ClusterFencing : IClusterFencing
 {
     private readonly INodeLink _link;
@@ -33,14 +38,15 @@ public sealed class ClusterFencing : IClusterFencing
 
     /// <summary>
     /// Returns the newest incarnation of a node, by sending a fencing request that names none and so has no effect.
-    /// With <paramref name="isOff"/>, which prepares a confirmation that the node is off, this works without quorum.
+    /// Set <paramref name="isOff"/> if the incarnation is needed for a manual confirmation that the node is off; the
+    /// request then works without quorum.
     /// </summary>
     internal async Task<ulong> GetIncarnationAsync(string node, bool isOff, CancellationToken cancellation)
     {
-        var fenced = await SendRequestAsync(new FenceNode(node, Operator: "", isOff, Patience), cancellation)
-            .ConfigureAwait(false)
+        var query = new FenceNode(node, Operator: "", isOff, Patience);
+        var answer = await SendRequestAsync(query, cancellation).ConfigureAwait(false)
             ?? throw new NodeUnavailableException(_link.WhyUnanswered);
-        return fenced.Life ?? throw new RequestRefusedException(fenced.Why);
+        return answer.Life ?? throw new RequestRefusedException(answer.Why);
     }
 
     /// <summary>Fences a node, and completes when a device has confirmed that it is off.</summary>

@@ -8,6 +8,11 @@ namespace Ocf.Client;
 /// One group membership on a <see cref="GroupConnection"/>, which may be shared. It sends the member's requests and
 /// receives its answers.
 /// </summary>
+/// <remarks>
+/// On an unshared connection the member reads its answers directly. On a shared one, the connection reads for all of
+/// its members, and puts each answer into that member's queue. A member that lets its queue overflow is evicted: it
+/// leaves the group as failed, so that it does not hold up the others.
+/// </remarks>
 internal sealed class GroupMembership(GroupConnection groupConnection)
 {
     /// <summary>
@@ -24,7 +29,11 @@ internal sealed class GroupMembership(GroupConnection groupConnection)
     // Null on an unshared connection, from which the member reads directly.
     private readonly Channel<Answer>? _answers =
         groupConnection.IsShared ? Channel.CreateBounded<Answer>(MaxQueuedAnswers) : null;
+
+    // Cancelled when the membership ends.
     private readonly CancellationTokenSource _ending = new();
+
+    // The total length of the answers in _answers.
     private long _queuedBytes;
     private bool _hasLeft;
     private volatile bool _isEvicted;
@@ -62,7 +71,10 @@ internal sealed class GroupMembership(GroupConnection groupConnection)
         }
     }
 
-    /// <summary>Begins a call that has one answer. See <see cref="GroupConnection.TryCallAsync"/>.</summary>
+    /// <summary>
+    /// Begins a call that has one answer, as soon as the node would accept another request. <paramref name="write"/>
+    /// is given the connection and the call's number, and writes the request.
+    /// </summary>
     /// <returns>False if the membership has ended.</returns>
     public async Task<bool> TrySendRequestAsync(Func<Connection, ulong, Task> write) =>
         await groupConnection.WaitForRequestSlotAsync(_ending.Token).ConfigureAwait(false)
@@ -100,6 +112,10 @@ internal sealed class GroupMembership(GroupConnection groupConnection)
     /// <summary>Breaks an unshared connection, so that the node treats the client as dead.</summary>
     public void Break() => groupConnection.Connection.Break();
 
+    /// <summary>
+    /// Leaves the group, once. With <paramref name="hasFailed"/> the client is reported as failed, and not as having
+    /// left on purpose.
+    /// </summary>
     public Task LeaveAsync(bool hasFailed)
     {
         if (Interlocked.Exchange(ref _hasLeft, true)) return Task.CompletedTask;
@@ -120,7 +136,7 @@ internal sealed class GroupMembership(GroupConnection groupConnection)
     private async Task<ClientTold?> DequeueAnswerAsync(Channel<Answer> answers, CancellationToken cancellation)
     {
         if (!await answers.Reader.WaitToReadAsync(cancellation).ConfigureAwait(false)) return null;
-        // An eviction may have dropped the answer before this one.
+        // After an eviction deliver nothing, because it may have dropped an earlier answer, which would leave a gap.
         if (!answers.Reader.TryRead(out var next) || _isEvicted) return null;
         Interlocked.Add(ref _queuedBytes, -next.Length);
         return Connection.EnsureAccepted(next.Response);

@@ -8,11 +8,18 @@ namespace Ocf.Client;
 /// Turns the node's answers into group events. It tracks the members, reassembles long messages, and holds events back
 /// during a state transfer, until the client has the state to which they apply.
 /// </summary>
+/// <remarks>
+/// A client is identified by a <c>ProgramCall</c>: the node, incarnation and number of its join request. That is a
+/// member's <c>Call</c>, and a message's <c>From</c>. In a state transfer, a new member is first notified that the
+/// state is coming, and holds its events back. An existing member, the donor, then sends the state in parts. After the
+/// last part the new member gets the state, followed by the held events.
+/// </remarks>
 internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = true)
 {
     /// <summary>The approximate memory overhead in bytes of an event, or of each member that it lists.</summary>
     private const int Overhead = 256;
 
+    /// <summary>The empty set of members, sorted by their ids, as <see cref="FindMember"/> requires.</summary>
     private static readonly ImmutableSortedSet<GroupMember> NoMembers = ImmutableSortedSet<GroupMember>.Empty
         .WithComparer(Comparer<GroupMember?>.Create((left, right) => Nullable.Compare(left?.Call, right?.Call)));
 
@@ -29,11 +36,13 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     // The events held back until the state arrives. Null unless a state transfer is in progress.
     private List<GroupEvent>? _heldEvents;
 
-    // The last view whose end was announced. Messages of that view that arrive afterwards are transitional.
+    // The last view whose end was announced. Messages of that view that arrive afterwards are transitional, which
+    // means that the members on the lost nodes may not have received them.
     private ulong _endedView;
 
     /// <summary>
-    /// This client as a member, once it has joined. It is the first member reported that was not there before.
+    /// This client as a member, once it has joined. The node's first list of members shows all others as already
+    /// present, so this client is the first one that is reported as having just joined.
     /// </summary>
     public GroupMember? Own { get; private set; }
 
@@ -111,6 +120,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private GroupTransition ApplyViewEnd(GroupViewEnds ends)
     {
         _endedView = ends.View;
+        // Together holds the nodes that go on to the next view with this one.
         return new(ends.View, [.. _members.Where(member => ends.Together.Contains(member.Call.Node))]);
     }
 
@@ -133,10 +143,12 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
             var member = CreateMember(entry);
             // A known member is listed again when it has changed its text, and replaces its old entry.
             var isNew = !members.Remove(member);
+            // WasThere means that the member has not just joined, but that this client only now learns of it.
+            var hasJustJoined = !entry.WasThere;
             if (isNew) joined.Add(member);
-            if (isNew && entry.WasThere) existingMembers.Add(member);
+            if (isNew && !hasJustJoined) existingMembers.Add(member);
             members.Add(member);
-            if (isMember && !entry.WasThere) Own ??= member;
+            if (isMember && hasJustJoined) Own ??= member;
         }
 
         _members = members.ToImmutable();
@@ -148,15 +160,18 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         switch (response.Step)
         {
             case GroupStateStep.Wanted:
+                // This client is the donor: another member needs its state.
                 return [new StateRequested(response.Member, response.Request)];
             case GroupStateStep.Coming or GroupStateStep.Begins:
-                // Drop the messages held so far, because the state will include their effects.
+                // This client is about to get the state, from a first or a new donor. Drop the messages held so far,
+                // because the state will include their effects, and deliver the other held events.
                 var earlierEvents = DrainHeldEvents().Where(groupEvent => groupEvent is not GroupMessage);
                 _heldEvents = [];
                 StateDonor = FindMember(response.Member);
                 _partialState.Clear();
                 return earlierEvents;
             case GroupStateStep.Lost:
+                // No member is left that has the state, so stop waiting for it.
                 return DrainHeldEvents();
             default:
                 // The remaining steps carry a part of the state, or its last part.
@@ -190,12 +205,18 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private GroupEvent? Receive(MessageTold message)
     {
         var content = message.Content.Bytes;
+        // About is the number of the message that a reply answers, and zero for an ordinary message.
         var isReply = message.About > 0;
         if (isReply) return new GroupReply(message.About, CreateMessage(message, content));
         if (skipsOwn && message.From == Own?.Call) return null;
-        if (message.IsRest && !_partialMessages.ContainsKey(message.From)) return null;
+
+        // A long message arrives in parts. IsPart means that more follow, and IsRest that earlier ones came before.
+        var hasMissedBeginning = message.IsRest && !_partialMessages.ContainsKey(message.From);
+        if (hasMissedBeginning) return null;
+        // A new message discards any unfinished one of the same sender.
         if (!message.IsRest) _partialMessages.Remove(message.From);
-        if (message.IsPart || _partialMessages.ContainsKey(message.From))
+        var belongsToLongMessage = message.IsPart || _partialMessages.ContainsKey(message.From);
+        if (belongsToLongMessage)
         {
             if (!_partialMessages.TryGetValue(message.From, out var parts))
             {

@@ -11,6 +11,12 @@ namespace Ocf.Client;
 /// Sends messages to a group. While the node is processing earlier requests, later messages accumulate and are batched
 /// into one request.
 /// </summary>
+/// <remarks>
+/// An item is a message, a part of a long message, or an action such as a reply or an expulsion. A send puts its items
+/// into a queue, and schedules a flush on the thread pool. The flush writes batches of items as requests, up to
+/// <see cref="MaxOpenRequests"/> unanswered ones. The node's answer to a request completes the tasks of its items, and
+/// schedules the next flush. <paramref name="onWaiting"/> is called whenever a request begins to await its answer.
+/// </remarks>
 internal sealed class GroupSender(GroupMembership membership, string group, Action? onWaiting = null)
     : IThreadPoolWorkItem
 {
@@ -23,11 +29,17 @@ internal sealed class GroupSender(GroupMembership membership, string group, Acti
 
     // The items of each unanswered request, by call number.
     private readonly ConcurrentDictionary<ulong, Item[]> _openRequests = new();
+
+    // Held while a send queues its items, so that nothing comes between the parts of a long message.
     private readonly SemaphoreSlim _enqueueLock = new(1);
     private readonly GroupFrameEncoder _frameEncoder = new();
+
+    // The bytes that each item needs in a message between nodes, besides its content.
     private readonly int _itemOverhead = GroupItem.Overhead + Encoding.UTF8.GetByteCount(group);
     private int _openRequestCount;
     private bool _isFlushScheduled;
+
+    // Set by the one thread that is currently writing requests.
     private bool _isWriting;
     private bool _hasEnded;
 
@@ -53,7 +65,8 @@ internal sealed class GroupSender(GroupMembership membership, string group, Acti
     {
         var completion = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var whole = new Item(content, completion, kind, target, guarantee, inReplyTo, key);
-        // Fast path: an async method would queue one more work item on the thread pool for each message.
+        // Fast path, for a short item if the lock is free and the queue has room. It avoids an async method, which
+        // would queue one more work item on the thread pool for each message.
         if (content.Length > GroupItem.MaxContent || !_enqueueLock.Wait(0)) return SendSlowAsync(whole);
         var isQueued = _queue.Writer.TryWrite(whole);
         _enqueueLock.Release();
@@ -106,6 +119,7 @@ internal sealed class GroupSender(GroupMembership membership, string group, Acti
         _ = WriteAsync();
     }
 
+    /// <summary>Handles the node's answer to a request, by completing or failing the tasks of its items.</summary>
     public void OnSendResult(ulong call, GroupOutcome outcome)
     {
         if (!_openRequests.TryRemove(call, out var items)) return;
@@ -141,8 +155,9 @@ internal sealed class GroupSender(GroupMembership membership, string group, Acti
     }
 
     /// <summary>
-    /// Writes the queued items, on one thread at a time. The writer checks again after it finishes, for items of
-    /// threads that found it busy.
+    /// Writes the queued items, on one thread at a time. A thread that finds <c>_isWriting</c> set returns at once, and
+    /// leaves its items to the current writer. So after clearing the flag the writer checks the queue again, which is
+    /// the purpose of the outer loop.
     /// </summary>
     private async Task WriteAsync()
     {
@@ -197,6 +212,7 @@ internal sealed class GroupSender(GroupMembership membership, string group, Acti
                 new ActInGroup(group, membership.Call, kind, target, new(content.ToArray()), isPart, inReplyTo),
                 cancellation: default,
                 call);
+        // The request's list of messages stays empty, because the encoder writes the items' contents into the frame.
         var request = new SayInGroup(
             group, membership.Call, Messages: [], guarantee.HasFlag(GroupSend.Safe), isPart,
             guarantee.HasFlag(GroupSend.WithQuorum));
@@ -219,8 +235,8 @@ internal sealed class GroupSender(GroupMembership membership, string group, Acti
     };
 
     /// <summary>
-    /// Dequeues as many items as fit into one message between nodes. A part of a long message ends the batch, and a
-    /// message with a key is sent alone.
+    /// Dequeues as many items as fit into one message between nodes, which has <c>ItemsOrdered.Length</c> bytes. A part
+    /// of a long message ends the batch. A message with a key, and any item that is not a message, is sent alone.
     /// </summary>
     private Item[] DequeueBatch()
     {
@@ -234,14 +250,16 @@ internal sealed class GroupSender(GroupMembership membership, string group, Acti
             if (!canJoinBatch) break;
             if (bytes > ItemsOrdered.Length || !_queue.Reader.TryRead(out var item)) break;
             items.Add(item);
-            if (item.IsPart || item.Key is not null || item.Kind != GroupItemKind.Said) break;
+            var endsBatch = item.IsPart || item.Key is not null || item.Kind != GroupItemKind.Said;
+            if (endsBatch) break;
         }
 
         return [.. items];
     }
 
     /// <summary>
-    /// A message or one part of it. A message fails if any part fails, and completes with its last part.
+    /// A message or one part of it, with the arguments of <see cref="SendAsync"/>. <c>IsPart</c> is set on all parts
+    /// but the last. The parts share one <c>Completion</c>, which fails if any part fails, and completes with the last.
     /// </summary>
     private sealed record Item(
         ReadOnlySequence<byte> Content, TaskCompletionSource Completion, GroupItemKind Kind, ProgramCall Target,

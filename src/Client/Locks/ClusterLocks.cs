@@ -10,6 +10,8 @@ namespace Ocf.Client;
 public sealed class ClusterLocks : LockScope, IClusterLocks
 {
     private readonly SemaphoreSlim _connectLock = new(1);
+
+    // The connection that all locks of this object share. It closes itself when idle, and is then replaced.
     private LockConnection? _connection;
 
     internal ClusterLocks(INodeLink link, HoldConnectionPool holdConnections)
@@ -63,6 +65,7 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
     {
         var entries = new List<LockEntry>();
         using var connection = await Link.ConnectAsync(cancellation).ConfigureAwait(false);
+        // The list is read in pages. Each request names the key of the last lock so far.
         var after = "";
         while (true)
         {
@@ -117,10 +120,12 @@ public sealed class ClusterLocks : LockScope, IClusterLocks
         while (true)
         {
             var connection = await ConnectAsync(Timeout.InfiniteTimeSpan, cancellation).ConfigureAwait(false);
+            // An open lockspace is held like a lock, and is the parent of the locks within it.
             var hold = new LockHold(connection, request.Name, LockOptions.Default);
             var outcome = await hold.AcquireAsync(request, cancellation).ConfigureAwait(false);
             if (outcome == LockOutcome.Granted) return new Lockspace(Link, HoldConnections, hold);
             if (outcome == LockOutcome.NotFound) return null;
+            // The request was lost, as when the node ends, so try again.
             await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }

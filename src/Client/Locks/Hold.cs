@@ -8,6 +8,11 @@ namespace Ocf.Client;
 /// Something that a client holds while it is alive: the leadership of an election, a semaphore permit, or an ephemeral
 /// entry in the replicated state. The client releases it with <see cref="DisposeAsync"/>, and loses it if it dies.
 /// </summary>
+/// <remarks>
+/// A hold is one call that stays open on a connection to the node. The node may first answer that the request is
+/// waiting, then that it is held, and finally that it has ended. While the call is open, the replicated state has an
+/// entry for it. Ending the call releases the hold, and the release is committed once that entry is gone.
+/// </remarks>
 public sealed class Hold : IHold
 {
     /// <summary>
@@ -30,8 +35,12 @@ public sealed class Hold : IHold
 
     // Completed when the node reports that the request waits behind other clients.
     private readonly TaskCompletionSource _queued = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    // The number of the open call that stands for this hold.
     private ulong _call;
     private bool _isDisposed;
+
+    // These two are set by WithLease, and only for a hold that has a lease.
     private Task _renewalLoop = Task.CompletedTask;
     private Func<Task>? _removeEntries;
 
@@ -71,13 +80,14 @@ public sealed class Hold : IHold
     {
         if (Interlocked.Exchange(ref _isDisposed, true))
         {
-            // The first disposal stops a worker, which may dispose again. That must not return while reads still show
-            // this leader.
+            // The first disposal cancels Lost. The work that this stops may dispose the hold too, and that second call
+            // must not return while reads still show this client as the holder.
             await _ended.Task.WaitAsync(ReleaseTimeout, ClientEnvironment.Time)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return;
         }
 
+        // The token is zero until the hold is granted.
         var wasHeld = Token > 0 && !_lost.IsCancellationRequested;
         await ClientEnvironment.WatchCallbacks(_lost.CancelAsync())
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -112,6 +122,8 @@ public sealed class Hold : IHold
     {
         TextLimit.Check(entry.Key, StateLimits.Key, entry.IsExclusive ? "the key of an election" : "a key");
         TextLimit.Check(entry.Value, StateLimits.Value, entry.IsExclusive ? "the text of a leader" : "a value");
+        // An ephemeral (non-exclusive) entry is refused if its key exists. That may be a leftover of this client's
+        // earlier hold, so the first refusal is not final.
         var mayBeLeftover = !entry.IsExclusive;
         for (var backoff = TimeSpan.Zero; ; backoff = NodeConnector.NextRetryDelay(backoff))
         {
@@ -156,14 +168,19 @@ public sealed class Hold : IHold
         _ => null,
     };
 
+    /// <summary>
+    /// Sends the request, and waits for the decision. Returns false, and disposes the hold, if it was not granted but
+    /// a retry may succeed. Throws if it is refused for good.
+    /// </summary>
     private async Task<bool> TryAcquireAsync(
         ClientRequest request, CancellationToken queueTimeout, CancellationToken cancellation)
     {
         try
         {
             _call = (await _connection.AskAsync(request, OnAnswer).ConfigureAwait(false)).Number;
-            if (queueTimeout.CanBeCanceled
-                && await WithdrawOnTimeoutAsync(queueTimeout, cancellation).ConfigureAwait(false)) return false;
+            var wasWithdrawn = queueTimeout.CanBeCanceled
+                && await WithdrawOnTimeoutAsync(queueTimeout, cancellation).ConfigureAwait(false);
+            if (wasWithdrawn) return false;
             var decision = await _decided.Task.WaitAsync(cancellation).ConfigureAwait(false);
             var answer = Connection.EnsureAccepted(decision)?.Answer;
             if (answer is HoldTold { State: HoldState.Ended } response
@@ -179,22 +196,26 @@ public sealed class Hold : IHold
     }
 
     /// <summary>
-    /// Withdraws the request once the wait has ended, and waits until it has left the queue, so that it cannot make the
-    /// next try fail.
+    /// Waits for the decision until <paramref name="queueTimeout"/> expires. If there is none by then, it withdraws the
+    /// request, and waits until it has left the queue, so that it cannot make the next try fail.
     /// </summary>
     /// <returns>False if the request was decided in time.</returns>
     private async Task<bool> WithdrawOnTimeoutAsync(CancellationToken queueTimeout, CancellationToken cancellation)
     {
+        // The timeout applies only after the first answer, so that even a zero wait gets a free permit.
         await Task.WhenAny(_queued.Task, _decided.Task).WaitAsync(cancellation).ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(queueTimeout, cancellation);
         await ((Task)_decided.Task).WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (_decided.Task.IsCompleted) return false;
+        // Dispose here, and not through DisposeAsync: a queued request has an entry although it was never held, and
+        // the removal of that entry must be awaited.
         _isDisposed = true;
         _ended.SetResult();
         await EndAsync(wasHeld: true).WaitAsync(cancellation).ConfigureAwait(false);
         return true;
     }
 
+    /// <summary>Handles an answer on the hold's call. Null means that the connection has ended.</summary>
     private void OnAnswer(ClientTold? response)
     {
         if (response?.Answer is HoldTold { State: HoldState.Waiting })
@@ -203,6 +224,7 @@ public sealed class Hold : IHold
             return;
         }
 
+        // Any answer other than "waiting" and "held" means that the hold was refused or has ended.
         if (response?.Answer is not HoldTold { State: HoldState.Held })
             _ = ClientEnvironment.WatchCallbacks(_lost.CancelAsync());
         _decided.TrySetResult(response);
@@ -234,10 +256,16 @@ public sealed class Hold : IHold
 
         void OnStateChanged(ClientTold? response)
         {
-            // Any other answer means that the watch has ended. The token is the revision that created the entry.
-            if (response?.Answer is not StateTold state
-                || state.Entries.All(entry => Token > 0 && entry.Created != Token))
+            // Any answer other than the state means that the watch has ended, so there is nothing left to wait for.
+            if (response?.Answer is not StateTold state)
+            {
                 gone.TrySetResult();
+                return;
+            }
+
+            // The token is the revision that created this hold's entry, so an entry with another one is a successor's.
+            var isStillPresent = state.Entries.Any(entry => Token == 0 || entry.Created == Token);
+            if (!isStillPresent) gone.TrySetResult();
         }
     }
 }

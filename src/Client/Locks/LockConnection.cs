@@ -19,6 +19,8 @@ internal sealed class LockConnection
     private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Connection _connection;
+
+    // The open calls, by number. This is also the lock for changes of _isClosed and _wasRecentlyUsed.
     private readonly Dictionary<ulong, LockCall> _calls = [];
 
     // Held from numbering a call until it is written, because the node accepts calls only in ascending order.
@@ -71,6 +73,7 @@ internal sealed class LockConnection
         var written = SendAsync();
         if (reader is not null)
         {
+                // If the answer comes within a fraction of a millisecond, this runs the receive loop on this thread.
             reader.ReadOrReturn();
             _inPlaceCall = null;
         }
@@ -98,8 +101,8 @@ internal sealed class LockConnection
         await _writeLock.WaitAsync().ConfigureAwait(false);
         try
         {
-            // Write before removing the call, which keeps the connection open. Closing it would count as the client's
-            // death.
+            // Write before removing the call. While the call is listed, the connection is not idle and so is not
+            // closed, which the node would treat as the client's death.
             await WriteAsync(request: null, call).ConfigureAwait(false);
             TryKeepOpen(); // Keep the connection open for the request that confirms the end.
             lock (_calls) _calls.Remove(call);
@@ -153,28 +156,27 @@ internal sealed class LockConnection
     {
         while (await nextRead.ConfigureAwait(false) is { } response)
         {
+            // Call zero means that an older node could not decode a request, and so could not read its number.
+            if (response.Call == 0) response = response with { Call = FindCallUnknownToOlderNodes() };
             LockCall? call;
-            // Call zero means that an older node could not decode a request. Blame the first call that it cannot know.
-            if (response.Call == 0)
-                lock (_calls)
-                    response =
-                        response with { Call = _calls.FirstOrDefault(each => each.Value.IsUnknownToOlderNodes).Key };
             lock (_calls)
                 if (_calls.TryGetValue(response.Call, out call) && response.IsLast)
                     _calls.Remove(response.Call);
+            // Every answer goes to the call's listener. Only the first also completes the task that the client awaits.
             var isFirst = call?.Receive(response) == true;
             nextRead = ReadAsync();
             if (call is null || !isFirst) continue;
-            // Never run another call's continuation on a thread that reads in place, which may hold a monitor or be
-            // awaited by that continuation.
-            if (nextRead.IsCompleted || (_inPlaceCall is { } inPlaceCall && inPlaceCall != call))
+            // Completing the call runs the client's continuation. Leave that to the thread pool if the next answer is
+            // already there, or if this thread may belong to another call that is reading in place. Such a thread may
+            // hold a monitor, or be awaited by that continuation.
+            if (nextRead.IsCompleted || IsAnotherCallReadingInPlace(call))
             {
                 _ = Task.Run(() => call.Complete(response));
                 continue;
             }
 
-            // Run the client's continuation on this thread, which saves a switch. It may block, so hand off the
-            // listening first.
+            // Otherwise run the continuation on this thread, which saves a switch. It may block, so this run of the
+            // loop ends here, and a new one starts when the next answer arrives.
             nextRead.ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(() => _ = RunReceiveLoopAsync(nextRead));
             call.Complete(response);
             return;
@@ -189,6 +191,14 @@ internal sealed class LockConnection
 
         _connection.Dispose();
     }
+
+    /// <summary>Returns the number of the first open call that an older node cannot decode, or zero.</summary>
+    private ulong FindCallUnknownToOlderNodes()
+    {
+        lock (_calls) return _calls.FirstOrDefault(each => each.Value.IsUnknownToOlderNodes).Key;
+    }
+
+    private bool IsAnotherCallReadingInPlace(LockCall call) => _inPlaceCall is { } inPlaceCall && inPlaceCall != call;
 
     private async Task CloseWhenIdleAsync()
     {

@@ -8,6 +8,12 @@ namespace Ocf.Client;
 /// <summary>
 /// A lock that this client holds, until it releases it with <see cref="DisposeAsync"/>, dies, or loses its node.
 /// </summary>
+/// <remarks>
+/// The request for the lock is a call that stays open while the lock is held. On it the node reports the grant, other
+/// clients that are waiting, and the loss of the lock. A conversion changes the lock's mode, and is a call of its own,
+/// as is a release. A master is the node that decides about a lock. An orphan is a persistent lock whose client has
+/// ended. A child is a lock that was requested with this one as its parent.
+/// </remarks>
 public sealed class LockHold : ILockHold
 {
     private static readonly LockTold NotGranted = new(LockOutcome.Lost, LockMode.Null, Token: 0, LockValue.None);
@@ -25,9 +31,17 @@ public sealed class LockHold : ILockHold
 
     private readonly LockOptions _options;
     private readonly CancellationTokenSource _lost = new();
+
+    // Cancelled when another client waits for the lock. See Wanted.
     private volatile CancellationTokenSource _wanted = new();
+
+    // The node's latest statement of the lock's mode, token and value.
     private volatile LockTold _grant = NotGranted;
+
+    // The call of the latest conversion; null if there has been none.
     private volatile LockCall? _conversion;
+
+    // Completes when the first disposal has released the lock. Null until that disposal begins.
     private Task? _released;
 
     internal LockHold(LockConnection connection, string name, LockOptions options)
@@ -92,6 +106,8 @@ public sealed class LockHold : ILockHold
     /// <summary>Whether a child of this lock was ever requested.</summary>
     internal bool MayHaveChildren { get; set; }
 
+    private bool IsConverting => _conversion is { FirstAnswer.IsCompleted: false };
+
     /// <summary>Returns the options with this lock as their <see cref="LockOptions.Parent"/>.</summary>
     public LockOptions AsParent(LockOptions? options = null) => (options ?? LockOptions.Default) with { Parent = this };
 
@@ -134,6 +150,7 @@ public sealed class LockHold : ILockHold
         var convert = new ConvertLock(Call, mode, wait ?? Timeout.InfiniteTimeSpan, value, (uint)flags);
         var call = await LockConnection.AskAsync(convert, OnConverted).ConfigureAwait(false);
         _conversion = call;
+        // Wait for the answer or the cancellation, without throwing.
         await ((Task)call.FirstAnswer).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // If the caller has cancelled, ask the node to withdraw the conversion. Its answer says which came first.
         if (!call.FirstAnswer.IsCompleted) await LockConnection.AskAsync(new CancelLock(Call)).ConfigureAwait(false);
@@ -176,8 +193,8 @@ public sealed class LockHold : ILockHold
         var released = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         if (Interlocked.CompareExchange(ref _released, released.Task, null) is { } firstDisposal)
         {
-            // The first disposal stops a worker, which may dispose again. That must not return while the lock is still
-            // held.
+            // The first disposal cancels Lost. The work that this stops may dispose the lock too, and that second call
+            // must not return while the lock is still held.
             await firstDisposal.ConfigureAwait(false);
             return;
         }
@@ -185,6 +202,7 @@ public sealed class LockHold : ILockHold
         var lostCallbacks = Task.CompletedTask;
         try
         {
+            // The lock is already lost or released, so there is nothing to send.
             if (_lost.IsCancellationRequested) return;
             lostCallbacks = ClientEnvironment.WatchCallbacks(_lost.CancelAsync());
             await ReleaseAndConfirmAsync().WaitAsync(ReleaseTimeout, ClientEnvironment.Time)
@@ -245,8 +263,8 @@ public sealed class LockHold : ILockHold
     /// </summary>
     private async Task ReleaseAndConfirmAsync()
     {
-        var canReleaseDirectly =
-            Token > 0 && !MayHaveChildren && _conversion is null or { FirstAnswer.IsCompleted: true };
+        var isGranted = Token > 0;
+        var canReleaseDirectly = isGranted && !MayHaveChildren && !IsConverting;
         if (canReleaseDirectly)
         {
             var response = await SendReleaseAsync(ReleaseScope.Alone).ConfigureAwait(false);
@@ -285,6 +303,10 @@ public sealed class LockHold : ILockHold
         }
     }
 
+    /// <summary>
+    /// Records the lock's state from the answer to a conversion. The answer has a token, and the resulting mode, as
+    /// long as the client holds the lock, even if the conversion has failed.
+    /// </summary>
     private void OnConverted(ClientTold? response)
     {
         if (response?.Answer is not LockTold { Token: > 0 } answer) return;

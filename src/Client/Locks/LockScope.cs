@@ -9,14 +9,16 @@ namespace Ocf.Client;
 public abstract class LockScope : ILockScope
 {
     /// <summary>
-    /// How long the client waits beyond a try's timeout. The node normally ends the try itself, unless it is down or
-    /// frozen, or its disk delays the answer.
+    /// How long the client waits beyond the timeout of <see cref="TryAcquireAsync"/>. The node normally ends the wait
+    /// itself, unless it is down or frozen, or its disk delays the answer.
     /// </summary>
     internal static readonly TimeSpan TimeoutMargin = TimeSpan.FromMilliseconds(500);
 
     private protected static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The lock that stands for the lockspace; null for the default one.</summary>
+    /// <summary>
+    /// The lock that stands for the lockspace, and is the parent of the locks in it; null for the default lockspace.
+    /// </summary>
     private protected virtual LockHold? Root => null;
 
     private protected abstract INodeLink Link { get; }
@@ -64,6 +66,7 @@ public abstract class LockScope : ILockScope
             if (hold is not null) return hold;
             if (options?.Flags.HasFlag(LockFlags.Adopt) == true)
                 throw new RequestRefusedException($"this node has no orphan of '{name}' in mode {mode}");
+            // With an infinite wait, no grant means that the request was lost, as when the node ends. Send it again.
             await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
@@ -144,8 +147,8 @@ public abstract class LockScope : ILockScope
     private protected abstract ValueTask<LockConnection> ConnectAsync(TimeSpan wait, CancellationToken cancellation);
 
     /// <summary>
-    /// Connects, or returns null if the node is not back in time. A restarting node grants no locks, so the try just
-    /// fails.
+    /// Connects, or returns null if the node is not back in time. A restarting node grants no locks, so the caller
+    /// reports the lock as not granted, and throws no error.
     /// </summary>
     private async ValueTask<LockConnection?> TryConnectAsync(TimeSpan wait, CancellationToken cancellation)
     {
@@ -162,7 +165,10 @@ public abstract class LockScope : ILockScope
         }
     }
 
-    /// <summary>Sends one lock request. Returns null if the lock is not granted.</summary>
+    /// <summary>
+    /// Sends one lock request. Returns null if the lock is not granted. A <paramref name="wait"/> of zero does not wait
+    /// for other clients, and a negative one (<c>Timeout.InfiniteTimeSpan</c>) waits without limit.
+    /// </summary>
     private async Task<LockHold?> RequestLockAsync(
         string name, LockMode mode, TimeSpan wait, LockOptions? options, CancellationToken cancellation)
     {
@@ -181,6 +187,8 @@ public abstract class LockScope : ILockScope
         var connection = parent?.LockConnection;
         if (connection is null)
         {
+            // A node that is known to exist is probably restarting. For an unknown one the socket path may be wrong,
+            // which ConnectAsync reports by throwing.
             connection = isTimed && Link.Node.IsNodeKnown
                 ? await TryConnectAsync(wait, cancellation).ConfigureAwait(false)
                 : await ConnectAsync(wait, cancellation).ConfigureAwait(false);
@@ -203,7 +211,8 @@ public abstract class LockScope : ILockScope
         var outcome = await hold.AcquireAsync(request, isAdoption ? default : cancellation, clientTimeout)
             .ConfigureAwait(false);
         if (outcome == LockOutcome.Granted) return hold;
-        // A request with an infinite (negative) wait and no parent is retried by the caller, on a new connection.
+        // The lock was not granted. Throw if the cause is a frozen node or a lost parent. The exception is a request
+        // with an infinite wait and no parent, which the caller retries on a new connection.
         var isRetried = parent is null && wait < TimeSpan.Zero;
         if (connection.FrozenError is { } why && !isRetried)
             throw new NodeUnavailableException(why);

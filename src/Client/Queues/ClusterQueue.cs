@@ -107,6 +107,7 @@ public sealed class ClusterQueue : IClusterQueue
     private static QueueItemState GetItemState(ListedMessage listed)
     {
         if (listed.HasFailed) return QueueItemState.Failed;
+        // Node is that of the worker that has the message, and is empty if none has.
         return listed.Node == "" ? QueueItemState.Waiting : QueueItemState.Taken;
     }
 
@@ -129,7 +130,11 @@ public sealed class QueueWorker : IQueueWorker
     private static readonly TimeSpan ReturnTimeout = TimeSpan.FromSeconds(2);
 
     private readonly ServiceSession _session;
+
+    // The latest request that gives a message back to the queue. Disposal waits for it.
     private Task _pendingReturn = Task.CompletedTask;
+
+    // The number of the call that received the latest message. It identifies that delivery.
     private ulong _lastReceiveCall;
 
     internal QueueWorker(ServiceSession session) => _session = session;
@@ -154,6 +159,7 @@ public sealed class QueueWorker : IQueueWorker
         }
         catch (OperationCanceledException) when (receiveCall > 0)
         {
+            // The node may already have sent a message in answer to the cancelled call, so give that back.
             _pendingReturn = ReturnAsync(receiveCall);
             throw;
         }
@@ -174,8 +180,8 @@ public sealed class QueueWorker : IQueueWorker
     }
 
     /// <summary>
-    /// Gives back the last message without using an attempt, for a gateway that could not pass it on. The worker may
-    /// be disposed at once.
+    /// Gives back the last message without counting an attempt. The gRPC gateway calls this if it could not pass the
+    /// message on to its client. The worker may be disposed at once.
     /// </summary>
     internal void ReturnUndeliveredMessage() => _pendingReturn = ReturnAsync(_lastReceiveCall);
 

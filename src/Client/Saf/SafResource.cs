@@ -3,6 +3,11 @@ using Ocf.Locks;
 namespace Ocf.Client;
 
 /// <summary>A resource of the <see cref="SafLockService"/> that this client has open.</summary>
+/// <remarks>
+/// SAF is the Service Availability Forum, whose lock API this emulates. In that API a resource is the thing that is
+/// locked. An orphan is a lock that has outlived its client. A request that an orphan blocks does not wait, but ends
+/// with the status <see cref="SafLockStatus.Orphaned"/>.
+/// </remarks>
 public sealed class SafResource : IAsyncDisposable
 {
     /// <summary>Each resource is a lockspace, in which all clients use the one lock with this name.</summary>
@@ -45,7 +50,8 @@ public sealed class SafResource : IAsyncDisposable
         if (mode == SafLockMode.ProtectedRead)
             return await AcquireAsync(LockMode.ProtectedRead, mayWait, options, cancellation).ConfigureAwait(false);
 
-        // SAF allows a process one exclusive lock on a resource. Forget a lost lock, then reserve the slot with null.
+        // SAF allows a process only one exclusive lock on a resource, so the service keeps one slot for each resource.
+        // Free the slot if its lock is lost. Then reserve it with null, which stands for a request that is waiting.
         var exclusiveLocks = _service.ExclusiveLocks;
         var key = _space.Name;
         if (exclusiveLocks.GetValueOrDefault(key) is { Lost.IsCancellationRequested: true } lostLock)
@@ -55,7 +61,8 @@ public sealed class SafResource : IAsyncDisposable
         {
             var result = await AcquireAsync(LockMode.Exclusive, mayWait, options, cancellation).ConfigureAwait(false);
             exclusiveLocks[key] = result;
-            // This frees the slot at once if the lock was not granted, because its token is then already cancelled.
+            // Free the slot when the lock is released or lost. If it was not granted, its Lost token is already
+            // cancelled, so this happens at once.
             result.Lost.Register(() => exclusiveLocks.TryRemove(new(key, result)));
             return result;
         }
@@ -80,6 +87,7 @@ public sealed class SafResource : IAsyncDisposable
     {
         try
         {
+            // First try without waiting, so that a request that an orphan blocks is never queued.
             var hold = await _space.TryAcquireAsync(ResourceLockName, mode, wait: default, options, cancellation)
                 .ConfigureAwait(false);
             if (hold is not null) return new SafLock(SafLockStatus.Granted, hold);
@@ -122,6 +130,7 @@ public sealed class SafResource : IAsyncDisposable
         while (!await IsBlockedByOrphanAsync(mode, cancellation).ConfigureAwait(false));
     }
 
+    /// <summary>Returns whether the resource has an orphan whose granted mode conflicts with this one.</summary>
     private async Task<bool> IsBlockedByOrphanAsync(LockMode mode, CancellationToken cancellation)
     {
         var locks = await _service.Locks.FindAsync(new LockFilter(Space: _space.Name), cancellation)

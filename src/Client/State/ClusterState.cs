@@ -212,6 +212,7 @@ public sealed class ClusterState : IClusterState
     {
         TextLimit.Check(prefix, StateLimits.Key, "a key");
         var lastRevision = after;
+        // Whether the caller already has a state to which changes apply: from 'after', or from an earlier update.
         var hasBaseline = after > 0;
         while (true)
         {
@@ -222,11 +223,15 @@ public sealed class ClusterState : IClusterState
             var parts = new List<StateTold>();
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold response })
             {
-                // A node treats revision zero as a request for all entries, even if nothing has changed since then.
-                if (hasBaseline && lastRevision == 0 && response.Revision == 0) continue;
+                // If the baseline is the empty state at revision zero, a reconnect asks for "after zero", which the
+                // node treats as a request for all entries. Ignore its answer if the state is still at that revision.
+                var repeatsEmptyBaseline = hasBaseline && lastRevision == 0 && response.Revision == 0;
+                if (repeatsEmptyBaseline) continue;
+                // IsWhole marks a full snapshot. After the baseline, it means that the node lacks some of the changes.
                 if (response.IsWhole && hasBaseline && !resynchronise)
                     throw new RevisionCompactedException(lastRevision);
                 parts.Add(response);
+                // A large update arrives in several parts.
                 if (response.IsMore) continue;
                 var update = MergeParts(parts);
                 parts.Clear();
@@ -271,6 +276,10 @@ public sealed class ClusterState : IClusterState
         }
     }
 
+    /// <summary>
+    /// Validates the writes, and sends them as one change, which applies only if all conditions hold. The result's
+    /// outcome is <c>Conflict</c> if one does not.
+    /// </summary>
     private Task<StateResult> ChangeAsync(
         IReadOnlyList<StateCondition> conditions, IReadOnlyList<StateWrite> writes, CancellationToken cancellation,
         TimeSpan? timeToLive = null)
@@ -285,11 +294,13 @@ public sealed class ClusterState : IClusterState
                 throw new RequestRefusedException($"a value has {length} bytes, and may have {StateLimits.Bytes}");
         }
 
-        // Check the size here: the node closes the connection on an oversized frame, which would look like an unknown
-        // outcome.
+        // Build the command that the node would build, only to validate it. It has no actions if the writes are
+        // invalid.
         var command = new ChangeState(conditions, writes, Once: "", Patience: default).ToCommand();
         if (command.Actions.Count == 0)
             throw new RequestRefusedException("a write has at most one value, and an addition a key of its own");
+        // Check the size here: the node closes the connection on an oversized frame, which would look like an unknown
+        // outcome.
         var bytes = command.CountBytes();
         if (bytes > StateLimits.Command)
             throw new RequestRefusedException($"the change has {bytes} bytes, and may have {StateLimits.Command}");
@@ -297,6 +308,7 @@ public sealed class ClusterState : IClusterState
             return ChangeAsync(
                 (session, timeout) => new ChangeStateFor(conditions, writes, ttl, Once: "", timeout, session),
                 cancellation);
+        // The first key is representative, because the node refuses a change that mixes local and replicated keys.
         var isLocal = writes[0].Key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
         return ChangeAsync(
             (session, timeout) => new ChangeState(conditions, writes, Once: "", timeout, session), cancellation,

@@ -10,12 +10,20 @@ namespace Ocf.Client;
 /// A distributed transaction of this client, with one branch in each store that it uses. If it is disposed, or its
 /// client dies, before the outcome is decided, all stores roll back.
 /// </summary>
+/// <remarks>
+/// A branch is the transaction's work in one store, such as a database. The commit is a two-phase commit that the
+/// cluster directs: this client reports its branches, the node answers with orders such as "prepare" and "commit", and
+/// the client carries them out and reports the results, until no orders are left. A transaction can itself be a branch
+/// of another one. It is then called subordinate, and the other one's coordinator is its superior.
+/// </remarks>
 public sealed class ClusterTransaction : IClusterTransaction
 {
     /// <summary>The id of the call that began the transaction and stays open until it ends.</summary>
     private const ulong BeginCallId = 1;
 
     private readonly Connection _connection;
+
+    // The branches by their names. This is also the lock that orders adding a branch against ending the transaction.
     private readonly SortedDictionary<string, (string Store, ITransactionBranch Branch)> _branches =
         new(StringComparer.Ordinal);
 
@@ -23,8 +31,12 @@ public sealed class ClusterTransaction : IClusterTransaction
 
     // Set once the commit or the rollback has begun. No branch can be added after that.
     private bool _isCompleting;
+
+    // Whether the transaction is enlisted in a TransactionScope, which then decides its outcome and ends it.
     private bool _isInScope;
     private bool _isEnded;
+
+    // In a subordinate transaction, the prepared branches that wait for the superior's decision.
     private BranchReport[] _prepared = [];
 
     // Why a store could not prepare or commit, for the message of the rollback exception.
@@ -112,6 +124,7 @@ public sealed class ClusterTransaction : IClusterTransaction
     {
         if (_isCompleting) throw new InvalidOperationException("the transaction has ended");
         _isCompleting = true;
+        // Worked means that the work in a branch is finished, and that the branch is not prepared yet.
         var reports = _branches
             .Select(each => new BranchReport(each.Value.Store, each.Key, BranchState.Worked)).ToArray();
         while (true)
@@ -120,6 +133,7 @@ public sealed class ClusterTransaction : IClusterTransaction
             if (answer is null)
                 throw new OutcomeUnknownException(
                     $"{_connection.WhyUnanswered}; all stores will commit, or all will roll back");
+            // The outcome Prepared occurs only for a subordinate. Remember its branches for ApplyDecisionAsync.
             if (answer.Outcome == TransactionOutcome.Prepared)
                 _prepared = Array.FindAll(reports, each => each.State == BranchState.Prepared);
             if (answer.Orders.Count == 0) return EnsureSuccess(answer.Outcome);
@@ -151,6 +165,7 @@ public sealed class ClusterTransaction : IClusterTransaction
             throw new InvalidOperationException("a database or another transaction of the cluster is in the scope");
     }
 
+    /// <summary>Disposes the branches, which rolls back any that are not prepared, and closes the connection.</summary>
     internal async ValueTask EndAsync()
     {
         if (Interlocked.Exchange(ref _isEnded, true)) return;
@@ -213,6 +228,7 @@ public sealed class ClusterTransaction : IClusterTransaction
                 BranchAction.Prepare => ToBranchState(await branch.PrepareAsync(cancellation).ConfigureAwait(false)),
                 BranchAction.Commit => ToBranchState(await branch.CommitAsync(cancellation).ConfigureAwait(false)),
                 BranchAction.Rollback => ToBranchState(await branch.RollbackAsync(cancellation).ConfigureAwait(false)),
+                // The remaining order is a one-phase commit, without a prepare.
                 _ => await CommitAtOnceAsync(branch, cancellation).ConfigureAwait(false),
             };
             return new BranchReport(order.Participant, order.Branch, state);
@@ -228,7 +244,8 @@ public sealed class ClusterTransaction : IClusterTransaction
         }
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
-            // A lost response looks like a refusal here. If the branch was prepared after all, it is rolled back later.
+            // A store's error cannot be told from a lost response here, so the action may have been carried out. If the
+            // branch was prepared after all, it is rolled back later.
             if (order.Action == BranchAction.Prepare)
                 _rollbackReason = $"'{order.Participant}' could not prepare: {fault.Message}";
             return new BranchReport(order.Participant, order.Branch, BranchState.Unreachable);

@@ -8,13 +8,24 @@ namespace Ocf.Client;
 /// Runs atomic transactions over several stores, such as databases (paper 4.3.6): either all commit or none does. The
 /// decision is stored on a majority of nodes, so no store has to wait for a lost client or node.
 /// </summary>
+/// <remarks>
+/// A branch is a transaction's work in one store. A prepared branch can no longer fail, and waits for the decision to
+/// commit or roll back. A superior is the coordinator of an outer transaction, of which a transaction here is a branch.
+/// A heuristic outcome is one that a store or an administrator chose without waiting for the decision.
+/// </remarks>
 public sealed class ClusterTransactions : IClusterTransactions
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RecoveryInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// <see cref="KeepAsync"/> contacts the cluster once in this many rounds even if a store has no prepared branch.
+    /// </summary>
     private const int RoundsBetweenReports = 12;
 
     private readonly ClusterState _state;
+
+    // The voting group that must have quorum for a transaction to commit; empty for none.
     private readonly string _quorumGroup;
 
     internal ClusterTransactions(ClusterState state, string quorumGroup = "")
@@ -85,6 +96,7 @@ public sealed class ClusterTransactions : IClusterTransactions
                 connection?.Dispose();
             }
 
+            // The node has ended, or could not begin the transaction now. Try again.
             await ClientEnvironment.DelayAsync(RetryDelay, cancellation).ConfigureAwait(false);
         }
     }
@@ -127,8 +139,8 @@ public sealed class ClusterTransactions : IClusterTransactions
             foreach (var store in stores)
                 try
                 {
-                    // Recover at once if branches are prepared. Otherwise contact the cluster only occasionally: a
-                    // branch that was committed but not reported does no harm, so reporting it can wait.
+                    // Recover at once if branches are prepared. Otherwise the only purpose is to let the cluster learn
+                    // that a committed branch is finished, if its client died before reporting that. This can wait.
                     var needsRecovery = round % RoundsBetweenReports == 0
                         || (await store.ListPreparedAsync(cancellation).ConfigureAwait(false)).Count > 0;
                     if (needsRecovery) await RecoverAsync(store, cancellation).ConfigureAwait(false);
@@ -170,6 +182,7 @@ public sealed class ClusterTransactions : IClusterTransactions
             var results =
                 await Task.WhenAll(answer.Orders.Select(order => TryEndBranchAsync(store, order, cancellation)))
                     .ConfigureAwait(false);
+            // A branch that could not be ended has a null result, and is left for a later recovery.
             BranchReport[] endedBranches = [.. results.OfType<BranchReport>()];
             reports = [.. endedBranches, .. reports.Skip(TransactionLimits.Branches)];
             endedCount += endedBranches.Length;
@@ -192,6 +205,8 @@ public sealed class ClusterTransactions : IClusterTransactions
     public async Task<bool> ResolveAsync(string id, CancellationToken cancellation = default)
     {
         var transactions = await ListAsync(cancellation).ConfigureAwait(false);
+        // A transaction that is committing, or is waiting for its superior, must run to its end. Any other is resolved
+        // by removing its entries from the replicated state.
         var resolvable = transactions
             .Where(each => each.Id == id)
             .Where(each => each.Progress is not (TransactionProgress.Committing or TransactionProgress.InDoubt))

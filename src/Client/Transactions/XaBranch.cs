@@ -1,10 +1,15 @@
 namespace Ocf.Client;
 
 /// <summary>
-/// A branch in an <see cref="XaStore"/>. It makes the XA calls and translates their return codes into outcomes. A
-/// heuristic outcome that agrees with the decision is forgotten at once. Any other stays in the resource manager, so
-/// that the report of it cannot be lost.
+/// A branch in an <see cref="XaStore"/>. It makes the calls of the X/Open XA interface, and translates their return
+/// codes into outcomes.
 /// </summary>
+/// <remarks>
+/// A branch is one transaction's work in one resource manager, such as a database. A connection is associated with the
+/// branch from <c>xa_start</c> until <c>xa_end</c>. A heuristic outcome is one that the resource manager chose without
+/// waiting for the decision, and it remembers that until <c>xa_forget</c>. If the outcome agrees with the decision,
+/// it is forgotten at once. Any other stays in the resource manager, so that the report of it cannot be lost.
+/// </remarks>
 public sealed class XaBranch : ITransactionBranch
 {
     private readonly Xid _xid;
@@ -86,9 +91,11 @@ public sealed class XaBranch : ITransactionBranch
     {
         await EndWorkAsync(cancellation).ConfigureAwait(false);
         var code = await Resource.CommitAsync(_xid, isOnePhase: true, cancellation).ConfigureAwait(false);
-        // XA errors are negative. All but these two may leave the branch open, so that it still needs a rollback.
+        // XA errors are negative. ResourceError means that the work is rolled back, and UnknownXid that the branch is
+        // gone. Any other error may leave the branch open, as does Retry, so that it still needs a rollback.
         var mayBeOpenAfterError = code is < XaCode.Ok and not (XaCode.ResourceError or XaCode.UnknownXid);
         _isUnprepared = code == XaCode.Retry || mayBeOpenAfterError;
+        // A one-phase commit has no earlier decision, so either complete heuristic outcome is acceptable.
         if (code is XaCode.HeuristicCommit or XaCode.HeuristicRollback)
             await ForgetAsync(cancellation).ConfigureAwait(false);
         if (code is XaCode.Ok or XaCode.HeuristicCommit) return;
@@ -107,6 +114,7 @@ public sealed class XaBranch : ITransactionBranch
     {
         var code = await Resource.CommitAsync(_xid, isOnePhase: false, cancellation).ConfigureAwait(false);
         if (code == XaCode.HeuristicCommit) await ForgetAsync(cancellation).ConfigureAwait(false);
+        // The result says whether the branch has ended as decided. An unknown branch has been ended already.
         if (code is XaCode.Ok or XaCode.UnknownXid or XaCode.HeuristicCommit) return true;
         if (IsHeuristic(code) || IsRollback(code) || code == XaCode.ResourceError) return false;
         throw new XaException("xa_commit", code);
@@ -142,6 +150,7 @@ public sealed class XaBranch : ITransactionBranch
     internal async Task StartAsync(CancellationToken cancellation)
     {
         var code = await Resource.StartAsync(_xid, XaStart.New, cancellation).ConfigureAwait(false);
+        // After a rollback code the branch exists, marked as rollback-only, so it too needs a rollback on disposal.
         _isUnprepared = code == XaCode.Ok || IsRollback(code);
         if (code != XaCode.Ok) throw CreateException("xa_start", code);
         _associations.Add((Resource, false));
@@ -166,6 +175,7 @@ public sealed class XaBranch : ITransactionBranch
         return connection;
     }
 
+    /// <summary>Ends the association of every connection, which XA requires before a prepare or a commit.</summary>
     private async Task EndWorkAsync(CancellationToken cancellation)
     {
         if (_isRollbackOnly) throw new TransactionRolledBackException("a connection could not join, suspend or resume");
@@ -178,8 +188,8 @@ public sealed class XaBranch : ITransactionBranch
     }
 
     /// <summary>
-    /// Calls <c>xa_forget</c>, and throws if it fails. The decision must then be kept, or recovery would mistake the
-    /// branch for a lost one.
+    /// Calls <c>xa_forget</c>, and throws if it fails. The exception makes the cluster keep its decision. Otherwise
+    /// recovery would later find the branch without a decision, and mistake it for one of a lost transaction.
     /// </summary>
     private async Task ForgetAsync(CancellationToken cancellation)
     {
@@ -187,8 +197,10 @@ public sealed class XaBranch : ITransactionBranch
         if (code is not (XaCode.Ok or XaCode.UnknownXid)) throw new XaException("xa_forget", code);
     }
 
+    /// <summary>Whether the code is in the range XA_RB*, each of which gives a reason for a rollback.</summary>
     private static bool IsRollback(XaCode code) => code is >= XaCode.RolledBack and <= XaCode.RolledBackTransient;
 
+    /// <summary>Whether the code is one of the four XA_HEUR* codes.</summary>
     private static bool IsHeuristic(XaCode code) => code is >= XaCode.HeuristicMixed and <= XaCode.HeuristicHazard;
 
     private static Exception CreateException(string functionName, XaCode code) =>

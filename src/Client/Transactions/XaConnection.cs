@@ -4,10 +4,19 @@ namespace Ocf.Client;
 /// A connection to an <see cref="XaResourceManager"/>. XA calls this a thread of control, so it accepts one call at a
 /// time. It is associated with one branch, and may have suspended others, which only this connection can resume.
 /// </summary>
+/// <remarks>
+/// XA is the X/Open interface between a transaction manager and a resource manager. A branch is one transaction's work
+/// here, and an <c>Xid</c> identifies it. The manager keeps a state for each branch that is not prepared yet. If a call
+/// does not fit that state, or there is none, the manager's <c>GetRefusalCodeAsync</c> chooses the error code.
+/// </remarks>
 public sealed class XaConnection : IXaResource
 {
     private readonly XaResourceManager _manager;
+
+    // The branches that this connection has suspended. It still counts in the ConnectionCount of each.
     private readonly HashSet<XaBranchState> _suspended = [];
+
+    // The branch that this connection works for now; null if there is none.
     private XaBranchState? _active;
 
     internal XaConnection(XaResourceManager manager) => _manager = manager;
@@ -114,9 +123,13 @@ public sealed class XaConnection : IXaResource
     {
         lock (_manager.Gate)
         {
+            // Branch is null while another call is beginning or ending the branch in the store.
             if (_manager.Unprepared.GetValueOrDefault(xid) is not { Branch: not null } work) return null;
             // A branch that this connection has suspended can only be resumed, and any other can only be joined.
-            if (_suspended.Contains(work) != (how == XaStart.Resume)) return null;
+            var isSuspendedHere = _suspended.Contains(work);
+            var isResume = how == XaStart.Resume;
+            if (isSuspendedHere != isResume) return null;
+            // End the suspension. The connection is counted again below, unless the branch is rollback-only.
             if (_suspended.Remove(work)) work.ConnectionCount--;
             if (work.IsRollbackOnly) return XaCode.RolledBack;
             work.ConnectionCount++;
