@@ -73,7 +73,7 @@ internal sealed class LockConnection
         var written = SendAsync();
         if (reader is not null)
         {
-                // If the answer comes within a fraction of a millisecond, this runs the receive loop on this thread.
+            // If the answer comes within a fraction of a millisecond, this runs the receive loop on this thread.
             reader.ReadOrReturn();
             _inPlaceCall = null;
         }
