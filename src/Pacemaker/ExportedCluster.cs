@@ -11,9 +11,12 @@ namespace Ocf.Pacemaker;
 internal static class ExportedCluster
 {
     /// <summary>Completes the input, and folds the instances of each unique clone into one clone if possible.</summary>
+    /// <param name="cluster">The configuration that is exported.</param>
+    /// <param name="input">Its description for the scheduler.</param>
     /// <param name="bundles">The ids of the clones that become Pacemaker bundles, in which replicas may differ.</param>
     public static SchedulerInput Build(ClusterConfiguration cluster, SchedulerInput input, string[] bundles)
     {
+        // Each unique clone has one instance with the number 0, whose Owner is that clone.
         var firstInstances = cluster.Groups.Select(group => group.Instance).OfType<CloneInstance>()
             .Where(each => each.Number == 0);
         var result = WithSeparateInstances(cluster, input);
@@ -32,7 +35,7 @@ internal static class ExportedCluster
         // Only the properties are needed, and listing the settings of thousands of resources takes long.
         var withoutResources =
             cluster with { Groups = [], Locations = [], Colocations = [], Orders = [], Tickets = [] };
-        // A cluster file has Pacemaker's names, with few exceptions.
+        // The properties of a cluster file have Pacemaker's names. The exceptions are left out or renamed here.
         var options = SettingList.Of(withoutResources).All
             .Where(each => each.Path.StartsWith("properties.", StringComparison.Ordinal))
             .Select(each => (Name: each.Path.Split('.')[1], each.Value))
@@ -59,12 +62,14 @@ internal static class ExportedCluster
         };
     }
 
+    /// <summary>Returns the meta attributes that state the configured options of a clone, group or resource.</summary>
     private static IEnumerable<(string, string)> MetaOf(ResourceDefinition definition, ClusterConfiguration cluster)
     {
         if (definition.Kind == ResourceKind.Clone)
             return cluster.Groups[cluster.FindGroup(definition.Children[0].Id)].CloneOptions is { } clone
                 ? ResourceOptions.Clone.ToMetaAttributes(clone)
                 : [];
+        // An index is negative if the id is not found. A resource outside a group is its own group, and matches both.
         var groupIndex = cluster.FindGroup(definition.Id);
         var resourceIndex = cluster.FindResource(definition.Id);
         return
@@ -85,6 +90,7 @@ internal static class ExportedCluster
             ("pcmk_delay_base", FormatBaseDelay(device, cluster)),
             ("pcmk_delay_max", FormatDuration(device.DelayMax)),
         ];
+        // Make a device that must not reboot its target answer a request for a reboot with its 'off' action.
         if (!device.Reboots)
             pcmkParameters.Add(("pcmk_reboot_action", new FenceParameters(device).GetActionOverride("off") ?? "off"));
         return new ResourceDefinition(ResourceKind.Primitive, device.Id)
@@ -108,10 +114,12 @@ internal static class ExportedCluster
     {
         var delays = device.Targets.Select(target =>
         {
+            // Delays is indexed by the node that fences, and TargetDelays by the node that is fenced.
             var delaysOfOtherNodes = device.Delays.Where((_, i) => i != target.Index);
             var longest = delaysOfOtherNodes.Append(device.TargetDelays.ElementAtOrDefault(target.Index)).Max();
             return (Node: cluster.NameOf(target), Time: FormatDuration(longest));
         });
+        // The value is one time if all targets agree, and otherwise a list of NODE:TIME pairs.
         return delays.Select(each => each.Time).Distinct().ToList() is [var commonDelay]
             ? commonDelay
             : HostMap.Write(delays);

@@ -9,6 +9,13 @@ namespace Ocf.Pacemaker;
 /// have the same parameters and constraints, so instances that differ in these, and replicas with an address, remain
 /// separate resources.
 /// </summary>
+/// <remarks>
+/// In Ocf each instance, such as <c>web-0</c> and <c>web-1</c>, is a group with constraints of its own. To fold them is
+/// to replace them with <c>web-clone</c>, and each set of their equivalent constraints with one. An "order after any
+/// instance" waits for one of the instances. It has two resource sets, of which the first lists all instances.
+/// </remarks>
+/// <param name="cluster">The configuration that is exported.</param>
+/// <param name="clone">The clone whose instances are folded.</param>
 /// <param name="isBundle">
 /// Whether a <see cref="BundleExport"/> will replace the clone, and number its addresses and folders.
 /// </param>
@@ -17,7 +24,10 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     private readonly string _cloneId = clone.Id + "-clone";
     private readonly IReadOnlyList<ResourceGroup> _instances = cluster.InstancesOf(clone.Id);
 
-    /// <summary>Whether the instances were found to differ, so that they cannot become one clone.</summary>
+    /// <summary>
+    /// Whether the instances were found to differ, so that they cannot become one clone. Outside a bundle they differ
+    /// from the start if each has an address, or its number in a parameter. Folding the constraints may set this too.
+    /// </summary>
     private bool _instancesDiffer = !isBundle && (clone.Network.Count > 0 || clone.Pattern.Members.Any(
         member => member.Parameters.Any(each => each.Value.Contains("${instance}", StringComparison.Ordinal))));
 
@@ -32,13 +42,14 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
         var ordersAfterAnyInstance =
             orders.FindAll(each => each.Sets is [var firstSet, _] && firstSet.Resources.Count == clone.Max
             && firstSet.Resources.All(IsInstance));
+        // A plain mandatory order after an instance is one of those by which a dependent waits for all instances.
         var hasOrderAfterAll = orders.Exists(each =>
             each is { Kind: OrderKind.Mandatory, FirstAction: "start", Sets: [] } && IsInstance(each.First));
         // A clone has one clone-min, so its dependents cannot wait for all instances and for any instance at once.
         _instancesDiffer |= hasOrderAfterAll && ordersAfterAnyInstance.Count > 0;
 
         // The first instance becomes the clone, and the others are dropped.
-        var resources = input.Resources.Where(each => _instances.Skip(1).All(later => later.Id != each.Id))
+        var resources = input.Resources.Where(each => !IsLaterInstance(each.Id))
             .Select(each => IsInstance(each.Id) || each.Id == _cloneId ? BuildClone(each, hasOrderAfterAll) : each)
             .ToList();
         var locations = Fold(
@@ -58,6 +69,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
             toClone: each =>
                 each with { Id = "", Dependent = ToCloneId(each.Dependent), Primary = ToCloneId(each.Primary) },
             getKey: each => $"{each}");
+        // In Pacemaker a plain order after a clone waits for any one instance, so these orders need no sets.
         var ordersAfterClone = orders.Select(each =>
             ordersAfterAnyInstance.Contains(each)
                 ? each with { First = _cloneId, Sets = [], RequireAll = true }
@@ -74,6 +86,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
             },
             getKey: each => $"{string.Join(' ', each.Firsts)} {each with { Id = "" }}");
 
+        // Only now is it known whether the instances differ, because each call of Fold may have found a difference.
         if (_instancesDiffer) return input with { Colocations = [.. input.Colocations, .. BuildAntiColocations()] };
         return input with
         {
@@ -82,6 +95,9 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
         };
     }
 
+    private bool IsLaterInstance(string id) => _instances.Skip(1).Any(later => later.Id == id);
+
+    /// <summary>Whether the id is that of an instance, or of a resource in one.</summary>
     private bool IsInstance(string id) => _instances.Any(instance => instance.Has(id));
 
     private string ToCloneId(string id) => IsInstance(id) ? _cloneId : id;
@@ -101,9 +117,16 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
         foreach (var equivalent in constraints.GroupBy(each => getKey(toClone(each))))
         {
             var namedInstances = equivalent.SelectMany(getResources).Where(IsInstance).ToList();
-            _instancesDiffer |= namedInstances.Count > 0
-                && !namedInstances.Order().SequenceEqual(_instances.Select(each => each.Id).Order());
-            folded.AddRange(namedInstances.Count == 0 ? equivalent : [toClone(equivalent.First())]);
+            if (namedInstances.Count == 0)
+            {
+                folded.AddRange(equivalent);
+                continue;
+            }
+
+            var allInstances = _instances.Select(each => each.Id).Order();
+            var namesEachInstanceOnce = namedInstances.Order().SequenceEqual(allInstances);
+            if (!namesEachInstanceOnce) _instancesDiffer = true;
+            folded.Add(toClone(equivalent.First()));
         }
 
         return folded;
@@ -113,6 +136,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     /// <param name="first">
     /// The first instance or, if the instances have roles, the clone that wraps them for the scheduler.
     /// </param>
+    /// <param name="hasOrderAfterAll">Whether dependents wait for all instances, which clone-min expresses.</param>
     private ResourceDefinition BuildClone(ResourceDefinition first, bool hasOrderAfterAll)
     {
         (string Name, string Value)[] meta =
@@ -139,6 +163,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     /// </summary>
     private IEnumerable<ColocationConstraint> BuildAntiColocations() =>
         from later in clone is { NodeMax: 1, PromotedMax: 0 } ? _instances : []
+        // Pair each instance with every earlier one.
         from first in _instances.TakeWhile(each => each.Index < later.Index)
         select new ColocationConstraint(
             Id: "",

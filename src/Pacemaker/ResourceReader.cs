@@ -38,6 +38,7 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
     private ResourceDefinition ReadGroupOrClone(CibElement element, ResourceKind kind)
     {
         var meta = attributeReader.ReadBlocks(element, "meta_attributes");
+        // 'master' is the older form of a promotable clone.
         if (element.Name == "master") meta = [.. meta, CreateBlock("promotable", "true")];
         if (kind == ResourceKind.Clone && isFromPacemaker3 && IsUniqueByDefault(meta))
             meta = [.. meta, CreateBlock("globally-unique", "true")];
@@ -106,6 +107,7 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
         attributeReader.RecordOrigin(element, new OperationDefinition(
             element.IgnoreAttributes("description", "start-delay", "interval-origin", "record-pending").Id,
             element.Text("name"),
+            // The interval, in milliseconds. One that is not a valid duration is parsed leniently instead.
             (long?)element.Value("interval", CibValue.ParseDuration)?.TotalMilliseconds
                 ?? Math.Clamp(Written.Milliseconds(element.Peek("interval") ?? ""), 0, int.MaxValue),
             AttributeReader.ReadRole(element, "role"),

@@ -3,6 +3,10 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>Reads the status section of a CIB: node states, operation histories and tickets.</summary>
+/// <remarks>
+/// <c>IgnoreAttributes</c> marks attributes as deliberately unused, so that they are not reported as unsupported.
+/// <c>Number</c> returns zero for a missing attribute. The <c>lrm</c> element of a node holds its operation histories.
+/// </remarks>
 internal sealed class StatusReader
 {
     private readonly AttributeReader _attributeReader;
@@ -27,16 +31,21 @@ internal sealed class StatusReader
     private NodeRecord ReadNode(CibElement element)
     {
         element.IgnoreAttributes("ha", "crm-debug-origin", "crm_feature_set", "node_unclean", "shutdown");
+
+        // in_ccm says whether the node is in the cluster's membership, and crmd whether its controller is online. Since
+        // Pacemaker 2.1.7 both hold the time at which they became true, or zero. So anything but a false value is true.
+        bool? isInCluster = element["in_ccm"] is { } member ? CibValue.ParseBoolean(member) != false : null;
+        var isProcessOnline = element["crmd"] == "online" || element.Number("crmd") > 0;
+        var isFenced = element["node_fenced"] is not (null or "0" or "false");
         return new NodeRecord(
             element.Id,
             element.Text("uname", element.Id),
-            // Since Pacemaker 2.1.7, in_ccm and crmd hold the time at which they became true, or zero.
-            element["in_ccm"] is { } member ? CibValue.ParseBoolean(member) != false : null,
-            element["crmd"] == "online" || element.Number("crmd") > 0,
+            isInCluster,
+            isProcessOnline,
             element.Text("join", "down"),
             element.Text("expected"),
             IsTrue(element["remote_node"]),
-            element["node_fenced"] is { } fenced && fenced != "0" && fenced != "false",
+            isFenced,
             IsTrue(element["node_in_maintenance"]),
             _attributeReader.ReadBlocks(
                 element.Child("transient_attributes")?.IgnoreAttributes("id"), "instance_attributes"),
@@ -71,6 +80,7 @@ internal sealed class StatusReader
             ExpectedCode(element.AttributeSpan("transition-key")),
             (OperationStatus)element.Number("op-status"),
             (int)element.Number("call-id"),
+            // The time of the last change of the result, whose attribute has two spellings.
             element.Number("last-rc-change") is not 0 and var time ? time : element.Number("last_rc_change"),
             element["op-digest"],
             element["op-restart-digest"],
@@ -93,6 +103,7 @@ internal sealed class StatusReader
     private static int ExpectedCode(ReadOnlySpan<char> key)
     {
         var parts = key.Split(':');
+        // Advance to the third part. A key with fewer parts expects success.
         return parts.MoveNext() && parts.MoveNext() && parts.MoveNext()
             ? (int)CibElement.ParseNumber(key[parts.Current])
             : 0;

@@ -27,6 +27,17 @@ internal enum OperationChange
 /// Applies the operations in a pcs-style command to an entry of a cluster file. It merges them with the resource's
 /// existing operations, and <see cref="OperationImport"/> turns the result into monitors and timeouts.
 /// </summary>
+/// <remarks>
+/// <para>
+/// Pacemaker describes each action of a resource as an operation (an <c>op</c> element), whereas a cluster file has
+/// keys for timeouts, one main monitor, and additional monitors under <c>watch</c>. <see cref="Apply"/> therefore
+/// converts the entry's settings to operations, merges the command's operations into them, imports the result, and
+/// writes back only the keys that the command mentions or that have changed.
+/// </para>
+/// <para>A "primitive" is the CIB element of a single resource, in the draft on which the command has run.</para>
+/// </remarks>
+/// <param name="file">The cluster file before the command.</param>
+/// <param name="change">How the command's operations combine with the existing ones.</param>
 /// <param name="advisedTimeouts">The timeouts of a new resource, unless the command gives others.</param>
 /// <param name="notes">Receives the remarks of the import.</param>
 internal sealed class OperationEdit(
@@ -54,8 +65,11 @@ internal sealed class OperationEdit(
         var isNew = change == OperationChange.Create;
         var defaults =
             ResourceOptions.GetDefaultsForAgent(entry.TextOf("agent")) with { Id = primitive.AttributeText("id") };
+        // There are three versions of the resource: as the file has it, with the agent's advised timeouts added
+        // ('previous'), and with the command's operations applied to that ('updated').
         var inFile = isNew ? defaults : ReadResource(primitive.AttributeText("id"));
         var previous = WithAdvisedTimeouts(inFile, primitive);
+        // Read these two before Merge, which fills in omitted attributes and removes on-fail.
         var mentionedKeys = GetMentionedKeys(commandOperations);
         var responses = commandOperations.Where(each => each.Attribute("on-fail") is not null)
             .ToLookup(each => each.AttributeText("name"), each => each.AttributeText("on-fail").ToLowerInvariant());
@@ -63,6 +77,19 @@ internal sealed class OperationEdit(
             ? commandOperations
             : Merge(ToOperationElements(previous), commandOperations, previous);
         var updated = KeepUntouched(Import(previous, merged), previous, commandOperations);
+
+        entry = WithTimes(entry, mentionedKeys, updated, inFile);
+        entry = WithWatch(entry, updated, inFile);
+        return WithOnFail(entry, responses, commandOperations);
+    }
+
+    /// <summary>
+    /// Writes the timeouts and the main monitor's interval to the entry. A key is removed if the command resets it, and
+    /// is written if the command sets it or its value has changed.
+    /// </summary>
+    private static YamlMapping WithTimes(
+        YamlMapping entry, Dictionary<string, bool> mentionedKeys, Resource updated, Resource inFile)
+    {
         foreach (var option in ResourceOptions.Operations.Options)
         {
             var isMentioned = mentionedKeys.TryGetValue(option.Name, out var hasValue);
@@ -72,8 +99,7 @@ internal sealed class OperationEdit(
                 entry = entry.Put(option.Name, MappingBuilder.Word(TimeText.Write((TimeSpan)option.GetValue(updated))));
         }
 
-        entry = WithWatch(entry, updated, inFile);
-        return WithOnFail(entry, responses, commandOperations);
+        return entry;
     }
 
     private static void CheckAction(XElement operation)
@@ -141,13 +167,15 @@ internal sealed class OperationEdit(
     private Dictionary<string, bool> GetMentionedKeys(List<XElement> commandOperations)
     {
         Dictionary<string, bool> mentionedKeys = [];
-        foreach (var operation in change == OperationChange.Remove ? [] : commandOperations)
+        // After a removal the operations are those that remain, and not ones that the command has named.
+        if (change == OperationChange.Remove) return mentionedKeys;
+        foreach (var operation in commandOperations)
         {
             var action = operation.AttributeText("name");
             if (IsMonitor(operation) && GetExplicitAttribute(operation, "interval") is { } interval)
                 mentionedKeys["monitor"] = interval != "";
-            if (action is "start" or "stop" or "monitor" or "migrate_to" or "migrate_from"
-                && GetExplicitAttribute(operation, "timeout") is { } timeout)
+            var hasTimeoutKey = action is "start" or "stop" or "monitor" or "migrate_to" or "migrate_from";
+            if (hasTimeoutKey && GetExplicitAttribute(operation, "timeout") is { } timeout)
                 mentionedKeys[ResourceOptions.GetTimeoutOption(action).Name] = timeout != "";
         }
 
@@ -178,24 +206,34 @@ internal sealed class OperationEdit(
             SplitByRole(existing, mainMonitor, commandOperations);
         foreach (var operation in commandOperations)
         {
-            // An added monitor replaces an existing one only if their intervals and depths are equal too.
-            var isAdditionalMonitor = change == OperationChange.Add && IsMonitor(operation);
-            var interval = CibValue.ParseDuration(operation.AttributeText("interval"));
-            var replaced = existing.Find(each =>
-                each.AttributeText("name") == operation.AttributeText("name") && RoleOf(each) == RoleOf(operation)
-                && (!isAdditionalMonitor || (CibValue.ParseDuration(each.AttributeText("interval")) == interval
-                    && HaveSameCheckLevel(each, operation))));
+            var replaced = existing.Find(each => IsReplacedBy(each, operation));
             if (replaced is not null) existing.Remove(replaced);
+            // An omitted interval or timeout comes from the replaced operation or, for a new monitor, the main one.
             var fallback = replaced ?? (IsMonitor(operation) ? mainMonitor : null);
             foreach (var name in (string[])["interval", "timeout"])
                 operation.SetAttributeValue(
                     name, ToCibDuration(GetExplicitAttribute(operation, name)) ?? fallback?.AttributeText(name));
             if (operation.Attribute("interval") is null) operation.SetAttributeValue("interval", "0");
-            // WithResponses writes on-fail, so the import must not see it.
+            // WithOnFail writes on-fail, so the import must not see it.
             operation.SetAttributeValue("on-fail", null);
         }
 
         return [.. existing, .. commandOperations];
+    }
+
+    /// <summary>
+    /// Whether an operation of the command replaces an existing one. They must have the same action and role. A monitor
+    /// that is being added must also have the same interval and check level.
+    /// </summary>
+    private bool IsReplacedBy(XElement existing, XElement operation)
+    {
+        if (existing.AttributeText("name") != operation.AttributeText("name")) return false;
+        if (RoleOf(existing) != RoleOf(operation)) return false;
+        var isAdditionalMonitor = change == OperationChange.Add && IsMonitor(operation);
+        if (!isAdditionalMonitor) return true;
+        var existingInterval = CibValue.ParseDuration(existing.AttributeText("interval"));
+        var interval = CibValue.ParseDuration(operation.AttributeText("interval"));
+        return existingInterval == interval && HaveSameCheckLevel(existing, operation);
     }
 
     /// <summary>
@@ -205,9 +243,10 @@ internal sealed class OperationEdit(
     private static void SplitByRole(List<XElement> existing, XElement mainMonitor, List<XElement> commandOperations)
     {
         var missingRoles = new[] { Role.Promoted, Role.Unpromoted }.Except(existing.Select(RoleOf)).ToList();
-        if (CibValue.ParseTimeout(mainMonitor.AttributeText("interval")) is null
-            || !commandOperations.Exists(each => missingRoles.Contains(RoleOf(each))))
-            return;
+        // ParseTimeout returns null for an interval of zero, which means that the resource has no main monitor.
+        var hasMainMonitor = CibValue.ParseTimeout(mainMonitor.AttributeText("interval")) is not null;
+        var namesMissingRole = commandOperations.Exists(each => missingRoles.Contains(RoleOf(each)));
+        if (!hasMainMonitor || !namesMissingRole) return;
         existing.Remove(mainMonitor);
         foreach (var role in missingRoles)
         {
@@ -234,6 +273,7 @@ internal sealed class OperationEdit(
     /// </summary>
     private Resource Import(Resource resource, List<XElement> operations)
     {
+        // Build a minimal CIB in which a dummy resource has these operations.
         var configuration = CibText.NewConfiguration();
         configuration.GetOrAddChild("resources").Add(new XElement(
             "primitive", new XAttribute("id", resource.Id), new XAttribute("class", "ocf"),
@@ -260,6 +300,7 @@ internal sealed class OperationEdit(
         var imported = import.AddTo(withAllFeatures, input.Resources[0], isPromotable: true);
         foreach (var remark in ledger.Close([]).Where(each => !each.NamesDefaultTimeout))
         {
+            // Where an import would drop a setting that matters, refuse the command. Other remarks become notes.
             if (remark.Impact != ImportImpact.Cosmetic
                 && remark.What.Split(" is left out: ") is [var subject, var reason])
                 throw new CibFault(line: 1, column: 1, $"leave out {subject}: {reason}");
@@ -287,9 +328,10 @@ internal sealed class OperationEdit(
     /// </summary>
     private Resource KeepUntouched(Resource updated, Resource previous, List<XElement> commandOperations)
     {
-        if (!commandOperations.Exists(
-            each => each.AttributeText("name").StartsWith("migrate_", StringComparison.Ordinal)))
-            updated = updated with { MigrateTimeout = previous.MigrateTimeout };
+        var touchesMigration = commandOperations.Exists(
+            each => each.AttributeText("name").StartsWith("migrate_", StringComparison.Ordinal));
+        if (!touchesMigration) updated = updated with { MigrateTimeout = previous.MigrateTimeout };
+        // The existing operations do not carry the start grace, so zero means that the command has given none.
         if (updated.Watch.StartGrace == TimeSpan.Zero)
             updated = updated with { Watch = updated.Watch with { StartGrace = previous.Watch.StartGrace } };
         var touchesMonitors = change == OperationChange.Remove
@@ -306,7 +348,8 @@ internal sealed class OperationEdit(
     {
         var watch = entry.Find("watch") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
         var text = WatchText.Write(updated).Mapping;
-        // An additional monitor without its own timeout inherits the plain monitor's.
+        // An additional monitor without its own timeout inherits the main monitor's. If that timeout changes, the list
+        // must therefore be rewritten too.
         if (!updated.Watch.Monitors.SequenceEqual(inFile.Watch.Monitors)
             || updated.MonitorTimeout != inFile.MonitorTimeout)
             watch = watch.Put("monitors", text.Find("monitors"));

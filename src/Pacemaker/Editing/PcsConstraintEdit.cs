@@ -10,7 +10,9 @@ namespace Ocf.Pacemaker;
 /// is written as it was entered. Any other, such as one with sets or rules, is translated by the reader of pcs scripts
 /// and the import.
 /// </summary>
+/// <param name="Kind">The word after <c>constraint</c>, such as <c>order</c> or <c>location</c>.</param>
 /// <param name="Words">The words after the kind, such as <c>set fs vip setoptions kind=Optional</c>.</param>
+/// <param name="MayExist">Whether it is no error if the same constraint exists already.</param>
 internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Words, bool MayExist) : FileEdit
 {
     private const string ConstraintsKey = "constraints";
@@ -29,17 +31,22 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     internal override EditFault? Change(ref YamlMapping file)
     {
         _notes.Clear();
+        // First try the direct edit, which writes the words to the file as they are.
         FileEdit directEdit = new PcsConstraint(Kind, Words);
         var changed = file;
         var fault = (MayExist ? new MayExist(directEdit) : directEdit).Change(ref changed);
-        var isDirectResultFinal = Words is ["remove" or "delete", ..] || fault?.Kind == EditFaultKind.Exists
-            || (fault is null && IsValid(changed));
+
+        // A translation cannot do better for a removal, for a duplicate, or if the direct edit gave a valid file.
+        var isRemoval = Words is ["remove" or "delete", ..];
+        var isDuplicate = fault is { Kind: EditFaultKind.Exists };
+        var isDirectResultFinal = isRemoval || isDuplicate || (fault is null && IsValid(changed));
         if (!isDirectResultFinal)
         {
             var translated = file;
             var translationFault = Translate(ref translated);
             if (translationFault is null) changed = translated;
-            // If both attempts fail, the direct edit's error is reported, unless the translation's is more relevant.
+            // The translation's outcome counts if it has succeeded, has found a duplicate, or is the only attempt that
+            // could understand the syntax. Otherwise the direct edit's outcome stands.
             if (translationFault is null or { Kind: EditFaultKind.Exists } || UsesPcsOnlySyntax)
                 fault = translationFault;
         }
@@ -57,7 +64,9 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     /// </summary>
     private static XElement PrepareForImport(PcsDraft draft, YamlMapping file)
     {
+        // Each element of a draft needs a position in a source text, for error messages. Any one will do here.
         var position = CibWord.SourceOf(draft.Section("nodes"));
+        // The file's nodes are either a mapping by name, or a list of names.
         var nodes = (file.Find("nodes") as YamlMapping)?.Entries.Select(each => each.Key)
             ?? file.ItemsOf("nodes").OfType<YamlScalar>();
         foreach (var node in nodes) draft.GetOrAddNode(position.WithText(node.Value));
@@ -119,6 +128,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     }
 
     /// <summary>Adds the imported constraints to the file. Returns null on success.</summary>
+    /// <param name="file">The file to change.</param>
     /// <param name="imported">A cluster file whose constraints are those of the command.</param>
     private EditFault? AddImportedConstraints(ref YamlMapping file, YamlMapping imported)
     {
@@ -130,10 +140,12 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         var requested = imported.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToList();
         if (requested is []) return scores is [] ? EditFault.Misread("this constrains nothing; check the sets") : null;
         var existingByName = file.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToLookup(ConstraintTree.FormatName);
+        // Skip the constraints that the file already has with the same settings.
         var added = requested.FindAll(each => !existingByName[ConstraintTree.FormatName(each)].Any(each.ContentEquals));
-        // It is an error if a constraint exists with other settings, or if nothing is new and that is not tolerated.
-        var conflict = added.Find(each => existingByName.Contains(ConstraintTree.FormatName(each)))
-            ?? (added is [] && !MayExist ? requested[0] : null);
+        // If one of the others has the name of an existing constraint, their settings differ, which is an error.
+        var conflict = added.Find(each => existingByName.Contains(ConstraintTree.FormatName(each)));
+        // It is also an error if all of them exist already, unless that is tolerated.
+        if (added is [] && !MayExist) conflict = requested[0];
         if (conflict is not null)
             return new(EditFaultKind.Exists, $"there is a constraint '{ConstraintTree.FormatName(conflict)}' already");
         file = file.PutItems(ConstraintsKey, [.. file.ItemsOf(ConstraintsKey), .. added]);

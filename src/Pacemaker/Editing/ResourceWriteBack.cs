@@ -5,6 +5,13 @@ using Ocf.Scenarios;
 namespace Ocf.Pacemaker;
 
 /// <summary>Writes to a cluster file what a command has changed in a <see cref="FileDraft"/>.</summary>
+/// <remarks>
+/// The draft holds the resources as CIB elements, in which a clone is an element around its resource. In the file, each
+/// top-level resource or group is one entry under <c>resources</c>, and a clone is only a <c>clone</c> key of that
+/// entry. <c>Put</c> returns a mapping with a key set, or with the key removed if the value is null or empty.
+/// </remarks>
+/// <param name="file">The cluster file before the command.</param>
+/// <param name="draft">The draft after the command.</param>
 /// <param name="editOperations">Applies the operations of a primitive to its entry.</param>
 /// <param name="notes">Receives notes about the result for the administrator.</param>
 internal sealed class ResourceWriteBack(
@@ -37,6 +44,8 @@ internal sealed class ResourceWriteBack(
         foreach (var item in file.ItemsOf("resources"))
         {
             var id = (item as YamlMapping)?.TextOf("id") ?? "";
+            // An entry that was not copied into the draft stays as it is. One that was copied is replaced by its new
+            // version, or is dropped if it is no longer at the top level. What remains in updatedEntries is new.
             if (!draftedIds.Contains(id)) items.Add(item);
             else if (updatedEntries.Remove(id, out var changed)) items.Add(changed);
         }
@@ -79,6 +88,7 @@ internal sealed class ResourceWriteBack(
     private YamlMapping BuildTopLevelEntry(XElement element)
     {
         if (IsResource(element)) return BuildEntry(element, isCloned: false);
+        // The element is a 'clone', or a 'master', which is the older form of a promotable clone.
         var inner = element.Elements().Single(IsResource);
         var id = inner.AttributeText("id");
         if (element.AttributeText("id") != $"{id}-{element.Name}" && element.AttributeText("id") != $"{id}-clone")
@@ -88,11 +98,13 @@ internal sealed class ResourceWriteBack(
         RejectOperations(element);
         var resource = WithMeta(BuildEntry(inner, isCloned: true), element, isCloned: true);
         if (element.Name == "master") resource = resource.Put("clone", "promotable", "true");
+        // An empty 'clone' key marks a clone whose options are all defaults. A database needs no such key.
         if (resource.Find("clone") is null && resource.TextOf("agent") != ResourceOptions.DatabaseAgent)
             resource = resource.Put("clone", new YamlMapping(Place: default, Entries: []));
         return WithRequiredOnFail(resource, draft.OriginOf(inner));
     }
 
+    /// <summary>Returns the file's entry for a primitive or group, or a new one, with the command's changes.</summary>
     private YamlMapping BuildEntry(XElement element, bool isCloned)
     {
         var resource = draft.OriginOf(element) ?? CreateEntry(element);
@@ -126,6 +138,7 @@ internal sealed class ResourceWriteBack(
         return resource.Put("params", name, value);
     }
 
+    /// <summary>Rebuilds the list of a group's members, and moves their node scores up to the group.</summary>
     private YamlMapping WithMembers(YamlMapping group, XElement element)
     {
         RejectOperations(element);
@@ -140,6 +153,7 @@ internal sealed class ResourceWriteBack(
         return group.PutItems("group", members);
     }
 
+    /// <summary>Writes the changed meta attributes: a clone's options under 'clone', the rest under 'meta'.</summary>
     private YamlMapping WithMeta(YamlMapping resource, XElement element, bool isCloned)
     {
         foreach (var change in draft.GetChangedPairs(element, FileDraft.MetaSetName))
@@ -163,7 +177,8 @@ internal sealed class ResourceWriteBack(
         var hasCustomOnFail =
             (resource.Find("on-fail") as YamlMapping)?.TextOf("monitor") is not (null or "" or "restart");
         var needsDemote = AgentNeeds.LacksDemote(ResourceOptions.Defaults with { Agent = resource.TextOf("agent") });
-        if (!needsDemote || hasCustomOnFail || !IsPromotable(resource) || IsPromotable(previous)) return resource;
+        var hasBecomePromotable = IsPromotable(resource) && !IsPromotable(previous);
+        if (!needsDemote || hasCustomOnFail || !hasBecomePromotable) return resource;
         notes.Add($"the monitor of {resource.TextOf("id")} got on-fail=demote: {AgentNeeds.DemoteReason}");
         return resource.Put("on-fail", "monitor", "demote");
 

@@ -9,6 +9,10 @@ namespace Ocf.Pacemaker;
 /// Finds the settings that an export loses or changes. It compares the cluster with the re-import of its export, by
 /// meaning and not by spelling.
 /// </summary>
+/// <remarks>
+/// A setting is a value with a dotted path, such as <c>nodes.n1.port</c>. <c>Leftovers.Matches</c> tests a text against
+/// wildcard patterns that are separated by spaces.
+/// </remarks>
 internal static class ExportLosses
 {
     /// <summary>
@@ -42,8 +46,8 @@ internal static class ExportLosses
         var after = ListNormalizedSettings(reimported);
         var lost = before.Except(after).ToLookup(each => each.Path);
         var added = after.Except(before).ToLookup(each => each.Path);
-        foreach (var path in lost.Concat(added).Select(settings => settings.Key).Distinct()
-            .Order(StringComparer.Ordinal))
+        var changedPaths = lost.Concat(added).Select(settings => settings.Key).Distinct();
+        foreach (var path in changedPaths.Order(StringComparer.Ordinal))
         {
             var reason = Reasons.Where(row => Leftovers.Matches(row.Paths, path)).Select(row => $": {row.Why}")
                 .FirstOrDefault();
@@ -77,6 +81,7 @@ internal static class ExportLosses
             .Select(each => new Setting(IsVital: true, each.Path, each.Value)),
     ];
 
+    /// <summary>Lists the effective wait-for-all, each group's total stickiness, and each device's effect.</summary>
     private static IEnumerable<(string Path, string Value)> NormalizeOptions(ClusterConfiguration cluster)
     {
         yield return ("quorum.wait-for-all", cluster.Quorum.Waits ? "true" : "false");
@@ -92,6 +97,7 @@ internal static class ExportLosses
             yield return ($"fencing.{device.Id}.targets", string.Join(' ', targets));
             foreach (var target in device.Targets)
             {
+                // The distinct delays with which the other members would fence this target, without any random part.
                 var level = new FencingLevel(target, [device]);
                 var delays = (cluster.MemberNodes - target).Select(node => level.DelayOf(node, random: 0)).Distinct()
                     .Order();
@@ -103,15 +109,17 @@ internal static class ExportLosses
         }
     }
 
+    /// <summary>Lists the constraints, each with a path that says what it constrains, and its strength.</summary>
     private static IEnumerable<(string Path, string Value)> NormalizeConstraints(ClusterConfiguration cluster)
     {
         var input = ClusterDescription.Of(cluster);
         foreach (var locations in input.Locations.GroupBy(each => $"constraints.location.{DescribeLocation(each)}"))
         {
+            // Several locations for the same resource and node, or with the same rule, add up.
             var sum = locations.Select(each => each.Rules is [var rule] ? rule.Score : each.Score).Aggregate(Score.Add);
-            // In a symmetric cluster, a score of zero for a node has no effect.
-            if (sum != 0 || !cluster.Properties.SymmetricCluster || locations.First().Node is null)
-                yield return (locations.Key, ScoreText.Write(sum));
+            // In a symmetric cluster, a score of zero for a node has no effect. A location without a node has a rule.
+            var hasNoEffect = sum == 0 && cluster.Properties.SymmetricCluster && locations.First().Node is not null;
+            if (!hasNoEffect) yield return (locations.Key, ScoreText.Write(sum));
             foreach (var each in locations.Where(each => each.Discovery != LocationConstraint.Always))
                 yield return ($"{locations.Key}.resource-discovery", each.Discovery);
         }

@@ -23,12 +23,13 @@ internal static class ResourceExport
             ResourceDefaults =
                 defaultStickiness == 0 ? [] : [ExportedCluster.CreateBlock([(StickinessKey, $"{defaultStickiness}")])],
             Resources = [.. input.Resources.Select(each => Adapt(each, cluster))],
+            // The description lists the colocations in the configuration's order. Use the influence as configured.
             Colocations =
                 [.. input.Colocations.Zip(
                     cluster.Colocations,
                     (constraint, configured) => constraint with { Influence = configured.Influence })],
-            // Omit the generated orders. For an order after any of several resources, Pacemaker derives the stops
-            // itself.
+            // An order without an id was generated for Ocf's scheduler, and is omitted. For an order after any of
+            // several resources, Pacemaker derives the stops itself.
             Orders =
                 [.. input.Orders.Where(each => each.Id != ""), .. InstanceLimits.CreateInstanceOrders(cluster.Groups)],
         };
@@ -53,6 +54,7 @@ internal static class ResourceExport
     private static IEnumerable<(string Name, string Value)> MetaOf(ResourceDefinition resource) =>
         resource.Meta.SelectMany(block => block.Values).Select(each => (each.Key, each.Value));
 
+    /// <summary>Gives a resource and those inside it the stickiness and the operations that Pacemaker needs.</summary>
     private static ResourceDefinition Adapt(ResourceDefinition definition, ClusterConfiguration cluster)
     {
         definition = definition with { Children = [.. definition.Children.Select(each => Adapt(each, cluster))] };
@@ -77,13 +79,19 @@ internal static class ResourceExport
     {
         var group = cluster.Groups[cluster.FindGroupWith(id)];
         var defaultStickiness = cluster.Properties.Stickiness;
+        // A member whose own stickiness is zero is exported without one, and so inherits one in Pacemaker.
         var inheritingMembers = group.Members.Count(each => each.Stickiness == 0);
+        // In the first form, the group sets nothing, and the default of each inheriting member adds up to the group's
+        // stickiness. For example, a group of 200 with two members and a default of 100 needs no setting at all.
         var isDividedAmongMembers = group.Members.All(each => each.Started && each.Stickiness != defaultStickiness)
             && (long)defaultStickiness * inheritingMembers == group.Stickiness;
         if (id == group.Id)
             return isDividedAmongMembers || group.Stickiness == defaultStickiness ? null : group.Stickiness;
         var memberStickiness = group.Members.First(each => each.Id == id).Stickiness;
         if (isDividedAmongMembers) return memberStickiness == 0 ? null : memberStickiness;
+
+        // In the second form, the first member carries the group's stickiness in addition to its own. Each member
+        // states its value, even zero, unless it would inherit just that value from the group.
         if (id == group.Members[0].Id) memberStickiness = Score.Add(memberStickiness, group.Stickiness);
         return memberStickiness == group.Stickiness ? null : memberStickiness;
     }
@@ -94,6 +102,7 @@ internal static class ResourceExport
         var operations = described.Where(each => each.Name != "monitor").ToList();
         var mainMonitor = new RecurringMonitor(resource.Monitor, resource.MonitorTimeout);
         var probe = CreateMonitor(resource, mainMonitor, intervalMs: 0, Role.Unknown);
+        // Ocf gives a notification the same timeout as a probe.
         if (resource.CloneOptions is { Notifies: true }) operations.Add(probe with { Name = "notify", OnFail = null });
         // Without a recurring monitor, one with the interval zero carries the monitor's timeout.
         if (resource.Monitor == TimeSpan.Zero) operations.Add(probe);
@@ -117,6 +126,7 @@ internal static class ResourceExport
     private static Role[] RolesOf(RecurringMonitor monitor, Resource resource)
     {
         if (monitor.Role != MonitorRole.Started) return [Enum.Parse<Role>($"{monitor.Role}")];
+        // Role.Unknown is written as no role.
         return resource.IsPromotable ? [Role.Unknown, Role.Promoted] : [Role.Unknown];
     }
 
@@ -124,7 +134,9 @@ internal static class ResourceExport
         Resource resource, RecurringMonitor monitor, long intervalMs, Role role)
     {
         var onFail = resource.OnFail.Monitor;
-        var grace = intervalMs > 0 ? resource.Watch.StartGrace : default;
+        // The start grace becomes start-delay, which applies only to a recurring monitor.
+        var grace = intervalMs > 0 ? resource.Watch.StartGrace : TimeSpan.Zero;
+        // Restart is Pacemaker's default. An instance that is not promoted cannot be demoted, so it is restarted too.
         var isDefault = onFail == OnFail.Restart || (onFail == OnFail.Demote && role != Role.Promoted);
         var onFailText = isDefault ? null : $"{onFail}".ToLowerInvariant();
         return new OperationDefinition(

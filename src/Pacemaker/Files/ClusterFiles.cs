@@ -20,9 +20,11 @@ internal sealed class ClusterFiles
         _configuration = cib.Element("configuration");
         _tools = tools;
         Corosync = corosync;
-        _elementsById = GetDescendants("resources")
+        var referableElements = GetDescendants("resources")
             .Where(each => each.Name.LocalName == "template" || ResourceKinds.Contains(each.Name.LocalName))
-            .Concat(_configuration?.Element("tags")?.Elements("tag") ?? []).GroupBy(IdOf)
+            .Concat(_configuration?.Element("tags")?.Elements("tag") ?? []);
+        // A faulty file may repeat an id. The first element with it counts.
+        _elementsById = referableElements.GroupBy(IdOf)
             .ToDictionary(same => same.Key, same => same.First(), StringComparer.Ordinal);
         Resources = [.. GetDescendants("resources").Where(each => ResourceKinds.Contains(each.Name.LocalName))];
         Primitives = [.. Resources.Where(each => each.Name.LocalName == "primitive")];
@@ -31,11 +33,13 @@ internal sealed class ClusterFiles
         Members = [.. Nodes.Where(node => GetAttribute(node, "type") != "remote")];
     }
 
+    /// <summary>Null if no <c>corosync.conf</c> was given.</summary>
     public CorosyncFile? Corosync { get; }
 
     /// <summary>Resources of all kinds. A nested resource comes after its container.</summary>
     public IReadOnlyList<XElement> Resources { get; }
 
+    /// <summary>The single resources that have an agent, including the fence devices.</summary>
     public IReadOnlyList<XElement> Primitives { get; }
 
     public IReadOnlyList<XElement> Constraints { get; }
@@ -126,7 +130,10 @@ internal sealed class ClusterFiles
     public string? FindParameterValue(XElement resource, string name) =>
         FindPairValue(resource, "instance_attributes", name);
 
-    /// <summary>All pairs of a kind that a resource has itself, or from its template.</summary>
+    /// <summary>
+    /// Returns the name-value pairs of a resource, followed by those of its template. <paramref name="kind"/> is the
+    /// name of their sets, such as <c>meta_attributes</c>.
+    /// </summary>
     public IEnumerable<XElement> GetPairs(XElement resource, string kind) => resource.Elements(kind)
         .Concat(FindTemplate(resource)?.Elements(kind) ?? []).SelectMany(set => set.Elements("nvpair"));
 

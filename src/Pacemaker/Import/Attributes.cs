@@ -8,11 +8,18 @@ namespace Ocf.Pacemaker;
 /// The name-value pairs that apply to one CIB object, in Pacemaker's order of precedence. Reading a pair with a
 /// consuming method marks it as translated in the ledger, which later reports all other pairs.
 /// </summary>
+/// <remarks>
+/// In a CIB, pairs (<c>nvpair</c>) are grouped in sets, each of which may have a score and a rule. To "consume" a pair
+/// is to read it and mark it as translated. The ledger is the import's record of such marks and of its remarks.
+/// </remarks>
 internal sealed class Attributes
 {
+    // The pairs, highest precedence first. Source is the pair's XML element, or null if a reader generated the pair.
     private readonly List<(string Name, string Value, CibElement? Source)> _pairs = [];
     private readonly ImportLedger _ledger;
 
+    /// <summary>Collects the pairs without a context, so that no rule can match an agent or operation.</summary>
+    /// <param name="ledger">Receives the marks and remarks.</param>
     /// <param name="layers">
     /// The object's own sets, then the sets that it inherits. Scores order the sets within a layer.
     /// </param>
@@ -21,7 +28,10 @@ internal sealed class Attributes
     {
     }
 
+    /// <summary>Collects the pairs of the sets that apply in this context.</summary>
+    /// <param name="ledger">Receives the marks and remarks.</param>
     /// <param name="context">Evaluates rules about agents and operations. Sets with any other rule are skipped.</param>
+    /// <param name="layers">The object's own sets, then the sets that it inherits.</param>
     public Attributes(
         ImportLedger ledger, RuleContext context, params IEnumerable<IReadOnlyList<AttributeBlock>> layers)
     {
@@ -90,6 +100,7 @@ internal sealed class Attributes
     /// </summary>
     public T? OwnOrConsume<T>(T? own, string name, Func<string, T?> parse) where T : struct
     {
+        // Mark all pairs as overridden. If the first is consumed below, that mark takes precedence in the ledger.
         foreach (var source in Find(name).Select(each => each.Source).OfType<CibElement>())
             _ledger.MarkOverridden(source);
         return own ?? Consume(name, parse);
@@ -104,6 +115,7 @@ internal sealed class Attributes
     /// <summary>Consumes an integer and clamps it to a range. Adds a remark if that changes the value.</summary>
     public int ConsumeClampedInteger(string name, int defaultValue, int min, int max, ImportImpact? impact = null)
     {
+        // A score is accepted too, so that a value such as INFINITY is clamped instead of rejected.
         var configured = Consume(name, text => CibValue.ParseCount(text) ?? CibValue.ParseScore(text)) ?? defaultValue;
         var bounded = Math.Clamp(configured, min, max);
         if (bounded != configured)
@@ -138,6 +150,7 @@ internal sealed class Attributes
     }
 
     /// <summary>Consumes the options of the table, and returns the record with their values set.</summary>
+    /// <param name="table">The options to read.</param>
     /// <param name="record">Supplies the values of the options that the CIB does not set.</param>
     public TRecord Consume<TRecord>(OptionTable<TRecord> table, TRecord record)
     {
@@ -162,6 +175,7 @@ internal sealed class Attributes
             _ledger.Add(source, impact, $"{ImportLedger.Describe(found, value, source)} {outcome}");
     }
 
+    /// <summary>Returns the pairs with this name or its aliases: by alias, and then by precedence.</summary>
     private IEnumerable<(string Name, string Value, CibElement? Source)> Find(string name) =>
         _pairs.Count == 0 ? [] : name.Split('|').SelectMany(alias => _pairs.Where(pair => pair.Name == alias));
 
@@ -169,13 +183,16 @@ internal sealed class Attributes
     private static bool IsStatic(Rule rule) => rule.Conditions.All(
         each => each is AgentCondition or OperationCondition || (each is NestedCondition(var item) && IsStatic(item)));
 
+    /// <summary>Parses a limit that must not be negative. INFINITY becomes zero, which means no limit.</summary>
+    private static int? ParseLimit(string text) =>
+        CibValue.ParseScore(text) is >= 0 and int limit ? limit % Resources.Score.Infinity : null;
+
     /// <summary>Parses the value of an option. Returns null for a value that Ocf does not support.</summary>
     private static object? Parse(OptionType type, string text) => type switch
     {
         FlagType => CibValue.ParseBoolean(text),
         ScoreType => CibValue.ParseScore(text),
-        // INFINITY becomes zero, which means no limit.
-        LimitType => CibValue.ParseScore(text) is >= 0 and int limit ? limit % Resources.Score.Infinity : null,
+        LimitType => ParseLimit(text),
         DurationType => CibValue.ParseDuration(text),
         IChoiceType choice =>
             choice.Choices.FirstOrDefault(each => each.Word.Equals(text, StringComparison.OrdinalIgnoreCase)).Value,

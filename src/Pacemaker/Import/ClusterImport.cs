@@ -9,6 +9,11 @@ namespace Ocf.Pacemaker;
 /// Builds an Ocf configuration from a Pacemaker cluster. It runs the imports of nodes, properties, resources, quorum,
 /// fencing, constraints and alerts, and combines their results.
 /// </summary>
+/// <remarks>
+/// To "consume" a setting is to read it and mark it as translated. The ledger collects the remarks for the user, and
+/// finally reports each setting that was not consumed. <c>totem</c> is the section of corosync.conf with the cluster's
+/// name and timing, and a "ring" is Corosync's word for a network.
+/// </remarks>
 internal sealed class ClusterImport(
     SchedulerInput input, CibTree tree, CorosyncFile? corosync, CorosyncSection sbd, ImportLedger ledger)
 {
@@ -47,11 +52,13 @@ internal sealed class ClusterImport(
             input.OperationDefaults, _options.Consume("default-action-timeout", CibValue.ParseTimeout), properties,
             ledger);
         var resources = new ResourceImport(input, _nodes, properties, operations, ledger);
+        // Connections to remote nodes and fence devices are resources in Pacemaker, but not in Ocf.
         foreach (var definition in input.Resources.Where(each => !NodeImport.IsConnection(each)))
             if (FencingImport.WithoutDevices(definition) is { } withoutDevices)
                 resources.Add(withoutDevices);
         foreach (var (id, ocfName) in resources.Names) Names[id] = ocfName;
         foreach (var (pacemakerName, node) in _nodes.PacemakerNames.Zip(_nodes.All)) Names[pacemakerName] = node.Name;
+
         var quorum = corosync is null ? AssumeQuorum(members) : new QuorumImport(corosync, members, ledger).Translate();
         // The old option with the expected votes needs no remark if it agrees with the imported nodes.
         if (_options.Peek(ExpectedVotesOption) == $"{members.Sum(node => node.Votes)}")
@@ -61,11 +68,13 @@ internal sealed class ClusterImport(
             resources.Groups);
         var fencing = new FencingImport(input, tree.Levels, _nodes, _options, ledger);
         cluster = PillRace.AdjustDelays(fencing.AddTo(cluster, sbd), _options, ledger);
+
         var constraints = new ConstraintImport(resources, _nodes, fencing, input, properties.SymmetricCluster, ledger);
         foreach (var location in input.Locations) constraints.Add(location);
         foreach (var colocation in input.Colocations) constraints.Add(colocation);
         foreach (var order in input.Orders) constraints.Add(order);
         foreach (var ticket in input.TicketConstraints) constraints.Add(ticket);
+
         ReportUnused();
         ReportLostRings();
         ReportWeakFencing(cluster);
@@ -131,21 +140,26 @@ internal sealed class ClusterImport(
     /// </summary>
     private TimingOptions ImportTiming(int listedNodes)
     {
-        var coefficient = _totem.ConsumeNumber("token_coefficient") ?? DefaultCoefficientMs;
-        var token = TimeSpan.FromMilliseconds(
-            (_totem.ConsumeNumber("token") ?? DefaultTokenMs) + Math.Max(0L, listedNodes - 2) * coefficient);
+        var coefficientMs = _totem.ConsumeNumber("token_coefficient") ?? DefaultCoefficientMs;
+        var baseTokenMs = _totem.ConsumeNumber("token") ?? DefaultTokenMs;
+        var nodesBeyondTwo = Math.Max(0L, listedNodes - 2);
+        var token = TimeSpan.FromMilliseconds(baseTokenMs + nodesBeyondTwo * coefficientMs);
         var minConsensus = token * 12 / 10;
         var consensus = _totem.ConsumeNumber("consensus") is { } consensusMs
             ? TimeSpan.FromMilliseconds(consensusMs)
             : minConsensus;
         if (consensus < minConsensus)
+        {
             ledger.Add(
                 _totem, "consensus", ImportImpact.Operation,
                 $"consensus became {TimeText.Write(minConsensus)}: it is at least 1.2 times the token with its "
                 + $"coefficient");
+            consensus = minConsensus;
+        }
+
         var join =
             _totem.ConsumeNumber("join") is { } joinMs ? TimeSpan.FromMilliseconds(joinMs) : TimingOptions.Default.Join;
-        return new TimingOptions(token, consensus < minConsensus ? minConsensus : consensus, join);
+        return new TimingOptions(token, consensus, join);
     }
 
     /// <summary>
@@ -154,6 +168,7 @@ internal sealed class ClusterImport(
     /// </summary>
     private void ReportLostRings()
     {
+        // The imported rings have the numbers from 0 to RingCount - 1, so a ring with a higher number is left out.
         foreach (var ring in corosync?.Sections.Where(each => each.Name == "interface") ?? [])
             if (ring["bindnetaddr"] is { } network
                 && CibValue.ParseCount(ring["ringnumber"] ?? ring["linknumber"] ?? "0") >= _nodes.RingCount)
@@ -163,6 +178,7 @@ internal sealed class ClusterImport(
                     + "add them, and 'networks'");
     }
 
+    /// <summary>Reports a controller of the kernel's DLM that will not start, because fencing is too weak.</summary>
     private void ReportWeakFencing(ClusterConfiguration cluster)
     {
         if (Resources.KernelDlm.ExplainWeakFencing(cluster) is not { } reason) return;
@@ -179,6 +195,7 @@ internal sealed class ClusterImport(
         foreach (var each in tree.Root.Subtree)
             if (each.Name == "tag")
                 ledger.Add(each, ImportImpact.Cosmetic, $"the tag {each.Id} is replaced by its resources");
+            // The reader lists each template that is in use among the tags.
             else if (each.Name == "template" && input.Tags.All(used => used.Key != each.Id))
                 ledger.Omit(each, ImportImpact.Cosmetic, $"the template {each.Id} is left out: no resource uses it");
         foreach (var ticket in input.Tickets.Where(each => each.Granted))

@@ -9,6 +9,18 @@ namespace Ocf.Pacemaker;
 /// Translates the constraints between imported resources. Sets, tags and templates are expanded into single resources
 /// or pairs, and a constraint that Ocf cannot express is reported.
 /// </summary>
+/// <remarks>
+/// <para>
+/// An "id" is a resource's id in the CIB, and a "name" is what it is called in Ocf. A constraint is translated in three
+/// steps. Its sets become pairs of ids, with each tag replaced by its resources. Each id is then mapped to its name.
+/// Last, the name of a globally unique clone or bundle is replaced by its instances, which are separate groups in Ocf.
+/// </para>
+/// <para>
+/// A location's "discovery" is Pacemaker's <c>resource-discovery</c>. It says whether the selected nodes probe the
+/// resource: always, never, or exclusively (no other node does). In a symmetric cluster a resource may run anywhere by
+/// default. In an opt-in cluster it may run only where a location allows it.
+/// </para>
+/// </remarks>
 internal sealed class ConstraintImport(
     ResourceImport resources, NodeImport nodes, FencingImport fencing, SchedulerInput input, bool isSymmetric,
     ImportLedger ledger)
@@ -29,6 +41,7 @@ internal sealed class ConstraintImport(
     /// <summary>Imports a location, once for each resource that it names.</summary>
     public void Add(LocationConstraint location)
     {
+        // A location without resources gets the empty id, so that it is reported as naming a missing resource.
         foreach (var id in ExpandTags(location.Resources).DefaultIfEmpty(""))
             if (fencing.TargetsOf(id) is { } targets) ReportDeviceLocation(location, targets);
             else if (GroupOf(id) is { } group) Add(location with { Resources = [id] }, group);
@@ -52,6 +65,7 @@ internal sealed class ConstraintImport(
             + $"file, or run 'crm_resource --clear --resource {id}' and import again");
     }
 
+    /// <summary>Imports a location that names one resource, which belongs to <paramref name="group"/>.</summary>
     private void Add(LocationConstraint location, ResourceGroup group)
     {
         if (location.Discovery != LocationConstraint.Always && !CanKeepDiscovery(location))
@@ -78,7 +92,10 @@ internal sealed class ConstraintImport(
     {
         var exclusiveLocations = input.Locations.Where(each => each.Discovery == LocationConstraint.Exclusive
             && ExpandTags(each.Resources).Contains(location.Resources[0])).ToList();
-        if (exclusiveLocations.TrueForAll(each => each.Node is null && !CanKeepDiscovery(each))
+        // The ban is a rule that holds where none of the locations' rules does. It can be built only if all exclusive
+        // locations consist of rules, and is right only if none of them stays exclusive.
+        var areAllEmulatedRules = exclusiveLocations.TrueForAll(each => each.Node is null && !CanKeepDiscovery(each));
+        if (areAllEmulatedRules
             && RuleImport.BanWhereNoneHolds(exclusiveLocations.SelectMany(each => each.Rules)) is { } ban)
         {
             // The ban covers all exclusive locations of the resource, so only the first one adds it.
@@ -95,6 +112,7 @@ internal sealed class ConstraintImport(
     private void ReportDeviceLocation(LocationConstraint location, NodeSet targets)
     {
         var isBan = location.Rules.Select(rule => rule.Score).Append(location.Score).Min() <= Score.MinusInfinity;
+        // The node is named either directly, or by a single rule of the form "#uname eq NODE".
         var node = location.Rules is [{ Conditions: [AttributeCondition("#uname", "eq", var name, _, _)] }]
             ? name
             : location.Node;
@@ -111,6 +129,7 @@ internal sealed class ConstraintImport(
     private bool CanKeepDiscovery(LocationConstraint location)
     {
         if (IsCloneRole(location.Role)) return false;
+        // A rule must not depend on a role, nor on anything but fixed facts about a node: its name and its kind.
         if (!location.Rules.All(rule => !IsCloneRole(rule.Role) && FixedFacts.Decide(rule))) return false;
         var namesNodeOrWholeGroups = location.Node is not null
             || location.Resources.All(id => GroupOf(id)?.Id == resources.NameOf(id));
@@ -132,6 +151,7 @@ internal sealed class ConstraintImport(
         var role = IsCloneRole(location.Role) ? location.Role : Role.Unknown;
         var isPlainScore = role == Role.Unknown && location.Discovery == LocationConstraint.Always
             && (isSymmetric || sum != 0);
+        // The resource import creates the scores as an array, so they can be updated in place.
         if (isPlainScore && group.Scores is int[] scores) scores[node] = sum;
         else if (ExpandInstances(group.Id, IsCloneRole(role)) is not { } parts)
             ReportMissingResource(location.Id, location.Resources);
@@ -144,6 +164,7 @@ internal sealed class ConstraintImport(
 
     private void AddRuleLocation(LocationConstraint location, Rule rule)
     {
+        // Both the rule and the location may name a role. The higher one counts, and Unknown (none) is the lowest.
         var role = rule.Role > location.Role ? rule.Role : location.Role;
         rule = RuleImport.WithOcfNodeNames(rule, nodes);
         foreach (var name in RuleImport.FindUnknownAttributes(rule))
@@ -170,6 +191,7 @@ internal sealed class ConstraintImport(
     public void Add(ColocationConstraint colocation)
     {
         var pair = colocation with { Sets = [] };
+        // The pair is the pattern for all resulting colocations, which differ from it in resources and roles.
         if (colocation.Sets.Count == 0) AddPairs(pair, ExpandTags([pair.Dependent]), ExpandTags([pair.Primary]));
         foreach (var set in colocation.Sets.Where(each => each.Sequential))
         {
@@ -214,9 +236,12 @@ internal sealed class ConstraintImport(
         foreach (var (first, then) in ExpandTags(set.Resources).Zip(ExpandTags(set.Resources).Skip(1)))
             AddPairs(CreateOrderBetween(set, set), [first], [then]);
         foreach (var (set, next) in order.Sets.Zip(order.Sets.Skip(1)))
-            AddPairs(
-                CreateOrderBetween(set, next) with { RequireAll = set.RequireAll },
-                set.RequireAll ? GetLastResources(set) : ExpandTags(set.Resources), GetFirstResources(next));
+        {
+            // With require-all=false, the next set waits for any one resource of this set, so all are candidates.
+            var earlier = set.RequireAll ? GetLastResources(set) : ExpandTags(set.Resources);
+            var between = CreateOrderBetween(set, next) with { RequireAll = set.RequireAll };
+            AddPairs(between, earlier, GetFirstResources(next));
+        }
 
         OrderConstraint CreateOrderBetween(ResourceSet first, ResourceSet then) => order with
         {
@@ -260,11 +285,16 @@ internal sealed class ConstraintImport(
     private void AddAfterAny(OrderConstraint order, string[] earlier, string later)
     {
         var firsts = Array.ConvertAll(earlier, id => ResolveSide(id, IsRoleAction(order.FirstAction)));
-        if (order.Kind != OrderKind.Mandatory || firsts.Length == 0 || firsts.Contains(null)
-            || ResolveSide(later, IsRoleAction(order.ThenAction)) is not { } thens)
+        if (order.Kind != OrderKind.Mandatory)
         {
-            if (order.Kind == OrderKind.Mandatory) ReportMissingResource(order.Id, [.. earlier, later]);
-            else ReportOmitted(order.Id, "require-all=false needs a mandatory order");
+            ReportOmitted(order.Id, "require-all=false needs a mandatory order");
+            return;
+        }
+
+        var areFirstsResolved = firsts.Length > 0 && !firsts.Contains(null);
+        if (!areFirstsResolved || ResolveSide(later, IsRoleAction(order.ThenAction)) is not { } thens)
+        {
+            ReportMissingResource(order.Id, [.. earlier, later]);
             return;
         }
 
@@ -284,7 +314,8 @@ internal sealed class ConstraintImport(
             || ResolveSide(pair.Primary, IsCloneRole(pair.PrimaryRole)) is not { } primaries)
             ReportMissingResource(pair.Id, pair.Dependent, pair.Primary);
         else if (dependents.Intersect(primaries).Any()) ReportOmitted(pair.Id, "both sides are the same resource here");
-        // Pacemaker would place the dependent with any instance, whereas the expanded pairs would demand all of them.
+        // The primary side has several instances. Pacemaker would place the dependent with any one of them, whereas the
+        // expanded pairs would demand all of them.
         else if (pair.Score > 0 && primaries is [var (firstInstance, _), _, ..])
             ReportOmitted(pair.Id, $"write it for one instance here, such as {firstInstance}");
         else
@@ -334,7 +365,8 @@ internal sealed class ConstraintImport(
         if (name is null) return null;
         if (resources.FindUniqueClone(name) is not { } clone)
         {
-            if (needsRoles && resources.FindGroup(name)?.IsPromotable != true) return null;
+            var isPromotable = resources.FindGroup(name) is { IsPromotable: true };
+            if (needsRoles && !isPromotable) return null;
             return [name];
         }
 
@@ -343,8 +375,9 @@ internal sealed class ConstraintImport(
     }
 
     /// <summary>
-    /// Returns the resources for one side of a colocation or order. A role there refers to any instance, so the first
-    /// instance represents them all.
+    /// Returns the resources for one side of a colocation or order, or null if the resource was left out or lacks the
+    /// roles. <c>Id</c> is the resource that the constraint refers to, and <c>Name</c> is the word in its label. A role
+    /// refers to any instance, so the first instance then represents them all, under the clone's name.
     /// </summary>
     private (string Id, string Name)[]? ResolveSide(string id, bool needsRoles)
     {
@@ -376,6 +409,10 @@ internal sealed class ConstraintImport(
     private void ReportOmitted(string id, string reason, ImportImpact impact = ImportImpact.Placement) =>
         ledger.Add(id, impact, $"the constraint {id} is left out: {reason}");
 
+    /// <summary>
+    /// Returns the group that a CIB id was imported into, or null. For a unique clone this is the pattern from which
+    /// its instances are copied.
+    /// </summary>
     private ResourceGroup? GroupOf(string id) =>
         resources.NameOf(id) is { } name
             ? resources.FindUniqueClone(name)?.Pattern ?? resources.FindGroup(name)

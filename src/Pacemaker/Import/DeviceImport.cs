@@ -10,6 +10,12 @@ namespace Ocf.Pacemaker;
 /// <summary>
 /// Translates a resource of the class <c>stonith</c> into a fence device, as pacemaker-fenced(7) describes its options.
 /// </summary>
+/// <remarks>
+/// A "plug" is the device's own name for a machine, such as a socket number, and the host map assigns plugs to nodes. A
+/// legacy agent is an old STONITH plug-in that a <c>fence_*</c> agent replaces. A device counts as a watchdog if its
+/// target resets itself, which includes a poison pill. To "consume" a parameter is to read it and mark it as
+/// translated. A '|' in its name separates alternatives, of which the first that is set counts.
+/// </remarks>
 /// <param name="path">The resource first, followed by the group and the clone that contain it, if any.</param>
 internal sealed class DeviceImport(
     ResourceDefinition[] path, NodeImport nodes, ClusterConfiguration cluster, ImportLedger ledger)
@@ -24,6 +30,8 @@ internal sealed class DeviceImport(
         + "fence_amt* fence_alom";
 
     private readonly string _id = path[0].Id;
+
+    /// <summary>How to replace the resource's agent, or null if it is not a legacy agent.</summary>
     private readonly LegacyAgent? _legacy = LegacyAgent.Find(path[0].Type);
     private readonly Attributes _meta = new(ledger, path.Select(each => each.Meta)) { Impact = ImportImpact.Fencing };
 
@@ -41,6 +49,7 @@ internal sealed class DeviceImport(
     /// <summary>Returns the fence device, or null if it is left out.</summary>
     /// <param name="reboots">Whether <c>stonith-action</c> asks for a reboot.</param>
     /// <param name="likelyTarget">The target to assume for a single-machine device that does not name its node.</param>
+    /// <param name="sbd">Completes a watchdog or poison pill device.</param>
     public FencingDevice? Translate(bool reboots, NodeSet likelyTarget, SbdImport sbd)
     {
         var agent = SbdImport.HasDisk(path[0]) ? FencingDevice.PoisonPillAgent : _legacy?.Agent ?? path[0].Type;
@@ -58,6 +67,7 @@ internal sealed class DeviceImport(
         if (device.Id != _id)
             ledger.Add(
                 _id, ImportImpact.Cosmetic, $"{_id} is called {device.Id} here: {NameSanitizer.ExplainChange(_id)}");
+        // Ocf unfences after such a device anyway, so the attribute needs no remark.
         if (device.LeavesPower && _meta.Peek("provides") == "unfencing") _meta.Consume("provides");
         if (device.IsHeuristic)
             ledger.Add(
@@ -86,16 +96,23 @@ internal sealed class DeviceImport(
     private List<KeyValuePair<string, string>> ImportParameters(FencingDevice device)
     {
         var rules = new FenceParameters(device);
-        var supportedNames = _parameters.Names.Where(name => name is not (HostMap.Parameter or "priority")
-            && rules.WhyIgnored(name, _parameters.Peek(name) ?? "") is null
-            && (_legacy is null || name.StartsWith("pcmk_", StringComparison.Ordinal))
-            && (name != RebootAction || ParseRebootAction(_parameters.Peek(name) ?? "") is null));
+        var supportedNames = _parameters.Names.Where(StaysWithDevice);
         if (_legacy is not null)
             ledger.Add(
                 _id, _legacy.MissingSetup is null ? ImportImpact.Setup : ImportImpact.Fencing,
                 $"{path[0].Type} of {_id} became {device.Agent}: "
                 + $"{_legacy.MissingSetup ?? "install and test that agent"}");
         return [.. _legacy?.Translate(_parameters) ?? [], .. _parameters.ConsumeAll(supportedNames)];
+
+        bool StaysWithDevice(string name)
+        {
+            if (name is HostMap.Parameter or "priority") return false;
+            var value = _parameters.Peek(name) ?? "";
+            if (rules.WhyIgnored(name, value) is not null) return false;
+            if (_legacy is not null && !name.StartsWith("pcmk_", StringComparison.Ordinal)) return false;
+            var isStandardRebootAction = name == RebootAction && ParseRebootAction(value) is not null;
+            return !isStandardRebootAction;
+        }
     }
 
     /// <summary>
@@ -111,9 +128,11 @@ internal sealed class DeviceImport(
     /// </summary>
     private FencingDevice WithAction(FencingDevice device, bool reboots)
     {
+        // ImportParameters has kept the reboot action among the parameters only if it is a custom one.
         var isCustom = device.Parameters.Any(each => each.Key == RebootAction);
         var isPowerSwitch = device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
             && !new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
+        // A reboot is allowed unless the device's action is explicitly a power-off (false). Null means not set.
         var deviceAllowsReboot = isCustom || _parameters.Consume($"{RebootAction}|action", ParseRebootAction) != false;
         var timeoutNames = reboots && deviceAllowsReboot
             ? "pcmk_reboot_timeout|pcmk_off_timeout"
@@ -132,22 +151,27 @@ internal sealed class DeviceImport(
         var listed = (_parameters.Consume(HostList) ?? "")
             .Split([' ', ',', ';', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries);
         string[] namedHosts = [.. listed.Concat(map.Select(entry => entry.Node))];
+        // The host list may also name plugs, so report only a name that is neither a node nor a plug.
         foreach (var name in namedHosts.Where(each => nodes.Find(each) is null && map.All(entry => entry.Plug != each)))
             ledger.Add(_id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
         // With pcmk_host_check=none, Pacemaker assumes that the device can fence any node.
-        var fencesAll = _parameters.Consume<bool>(
-            "pcmk_host_check",
-            check => check is "none" or "status" or "static-list" or "dynamic-list" ? check == "none" : null);
+        var fencesAll = _parameters.Consume<bool>("pcmk_host_check", ParseIsHostCheckOff) == true;
+        // The device controls one machine if the plug is fixed, or if its agent knows only the machine at its address
+        // and is not told to use the target as that address.
         var plug = new FenceParameters(device).FixedPlug;
         var controlsOneMachine = plug is not null || (Leftovers.Matches(SingleMachineAgents, device.Agent)
             && _parameters.Peek("port_as_ip|pcmk_host_argument") is null);
-        if (!controlsOneMachine && namedHosts.Length == 0 && fencesAll != true && !device.IsWatchdog)
-            ledger.AddAssumption(
-                _id, ImportImpact.Fencing,
-                $"{_id} is assumed to fence all nodes: it has no host list, so Pacemaker asks the device; check "
-                + "'targets' with 'ocf fence device test'");
         if (!controlsOneMachine)
-            return namedHosts.Length == 0 || fencesAll == true ? nodes.Ids : nodes.FindAll(namedHosts);
+        {
+            if (namedHosts.Length == 0 && !fencesAll && !device.IsWatchdog)
+                ledger.AddAssumption(
+                    _id, ImportImpact.Fencing,
+                    $"{_id} is assumed to fence all nodes: it has no host list, so Pacemaker asks the device; check "
+                    + "'targets' with 'ocf fence device test'");
+            return namedHosts.Length == 0 || fencesAll ? nodes.Ids : nodes.FindAll(namedHosts);
+        }
+
+        // Find the node of that one machine: from the host list or map, or else from the plug, or else by a guess.
         var targets = nodes.FindAll(listed.Length > 0 ? listed : namedHosts);
         if (targets.Count > 1 && (plug is null || map.Count == 0))
             ledger.Add(_id, ImportImpact.Fencing, $"{_id} switches one machine for several nodes: limit 'targets'");
@@ -162,6 +186,10 @@ internal sealed class DeviceImport(
         return likelyTarget;
     }
 
+    /// <summary>Returns whether a value of <c>pcmk_host_check</c> is 'none', or null if it is invalid.</summary>
+    private static bool? ParseIsHostCheckOff(string check) =>
+        check is "none" or "status" or "static-list" or "dynamic-list" ? check == "none" : null;
+
     /// <summary>
     /// Imports the delays. Pacemaker's delays are per target, and become a plain <c>delay</c> wherever that is
     /// equivalent.
@@ -174,15 +202,23 @@ internal sealed class DeviceImport(
         // The value is either a map from nodes to delays, or one delay for all targets, which gets the empty name.
         foreach (var (name, value) in text.Contains(':') ? HostMap.Read(text) : [("", text)])
         {
-            var targets = name == "" ? device.Targets : device.Targets & nodes.FindAll([name]);
-            if (CibValue.ParseDuration(value) is { } time && (name == "" || nodes.Find(name) is not null))
-                foreach (var target in targets)
-                    byTarget[target.Index] = maxDelay > TimeSpan.Zero && maxDelay < time ? maxDelay : time;
-            else _parameters.AddRemark(
-                DelayBase, ImportImpact.Fencing, "has an unknown node or time, which is left out");
+            var isForAllTargets = name == "";
+            var targets = isForAllTargets ? device.Targets : device.Targets & nodes.FindAll([name]);
+            if (CibValue.ParseDuration(value) is { } time && (isForAllTargets || nodes.Find(name) is not null))
+            {
+                // A maximum that is set caps the base delay.
+                var delay = maxDelay > TimeSpan.Zero && maxDelay < time ? maxDelay : time;
+                foreach (var target in targets) byTarget[target.Index] = delay;
+            }
+            else
+            {
+                _parameters.AddRemark(
+                    DelayBase, ImportImpact.Fencing, "has an unknown node or time, which is left out");
+            }
         }
 
-        // A plain delay is equivalent if each node would wait equally long for all of its targets.
+        // A plain delay belongs to the node that fences. It is equivalent if each node would wait equally long for all
+        // of its targets. byNode lists, for each node, the distinct delays of the targets other than itself.
         var byNode = nodes.Ids.Select(node => (device.Targets - node).Select(each => byTarget[each.Index]).Distinct());
         return byNode.All(delays => delays.Count() <= 1)
             ? device with { DelayMax = maxDelay, Delays = [.. byNode.Select(delays => delays.FirstOrDefault())] }
@@ -198,15 +234,18 @@ internal sealed class DeviceImport(
         var needsKeys = device.Agent == "fence_scsi" && _parameters.Peek("key") is null
             && _parameters.Peek("pcmk_host_argument") != "key";
         var plugsByNode = map.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
+        // The map lists the nodes of the original map first, and then the other targets.
         var orderedNodes =
             plugsByNode.Select(each => each.Key).OfType<NodeId>().Union(device.Targets.Select(node => node));
         var entries = orderedNodes.Select(node =>
         {
+            // A node that the original map lacks is known to the device by its name in Pacemaker.
             var plug = needsKeys
                 ? ComputeReservationKey(node)
                 : plugsByNode[node].LastOrDefault(nodes.PacemakerNames[node.Index]);
             return (Node: nodes.NameOf(node), Plug: plug);
         });
+        // Without keys or an original map, a map is needed only if a target was renamed and the plug is not fixed.
         var isNeeded = needsKeys || plugsByNode.Count > 0
             || (new FenceParameters(device).FixedPlug is null && entries.Any(each => each.Node != each.Plug));
         if (!isNeeded) return device;
@@ -220,6 +259,7 @@ internal sealed class DeviceImport(
     /// </summary>
     private string ComputeReservationKey(NodeId node)
     {
+        // The key is four hex digits of the cluster name's MD5, followed by four digits for the node.
         var isHashed = _parameters.Peek("key_value") == "hash";
         return Hash(cluster.Name) + (isHashed ? Hash(nodes.PacemakerNames[node.Index]) : $"{node.Index:d4}");
 

@@ -14,6 +14,8 @@ internal sealed class FencingImport(
     private const string ActionOption = "fencing-action|stonith-action";
 
     private readonly List<FencingDevice> _devices = [];
+
+    // The targets of each device, and of each clone or group that consists only of devices, by its id in the CIB.
     private readonly Dictionary<string, NodeSet> _targets = new(StringComparer.Ordinal);
 
     /// <summary>Returns the resource without its fence devices, or null if nothing else remains.</summary>
@@ -30,6 +32,7 @@ internal sealed class FencingImport(
     public NodeSet? TargetsOf(string id) => _targets.TryGetValue(id, out var targets) ? targets : null;
 
     /// <summary>Returns the cluster with the imported fence devices and levels.</summary>
+    /// <param name="sbdFile">The settings of SBD; empty if its file was not given.</param>
     /// <param name="cluster">The cluster, still with its Corosync name.</param>
     public ClusterConfiguration AddTo(ClusterConfiguration cluster, CorosyncSection sbdFile)
     {
@@ -50,14 +53,22 @@ internal sealed class FencingImport(
             var resource = path[0];
             var targets = NodeSet.Empty;
             foreach (var child in resource.Children) targets |= ImportDevices([child, .. path]);
-            if (WithoutDevices(resource) is not null) return targets;
+            var hasOrdinaryResources = WithoutDevices(resource) is not null;
+            if (hasOrdinaryResources) return targets;
+
+            // The resource is a fence device, or a clone or group that holds nothing else.
             if (resource.Kind != ResourceKind.Primitive)
-                OmitContainerOptions(resource);
-            else if (new DeviceImport(path, nodes, cluster, ledger).Translate(reboots, GuessTarget(resource.Id), sbd)
-                is { } device)
             {
-                _devices.Add(device with { Index = _devices.Count });
-                targets = device.Targets;
+                OmitContainerOptions(resource);
+            }
+            else
+            {
+                var import = new DeviceImport(path, nodes, cluster, ledger);
+                if (import.Translate(reboots, GuessTarget(resource.Id), sbd) is { } device)
+                {
+                    _devices.Add(device with { Index = _devices.Count });
+                    targets = device.Targets;
+                }
             }
 
             _targets[resource.Id] = targets;
@@ -93,10 +104,12 @@ internal sealed class FencingImport(
         var unused = levels.ToList();
         foreach (var node in nodes.Ids)
         {
-            // A node uses the levels of only one target. Its own name takes precedence over patterns and attributes.
+            // A level selects its nodes by name (Target), by pattern or by attribute, and a node obeys only one such
+            // selector. Levels that name the node sort first. They have no pattern or attribute, so they form the first
+            // group. Without them, the first pattern or attribute that matches wins.
             var matching = levels.Where(level => AppliesTo(level, node)).OrderBy(level => level.Target is null);
-            var levelsOfNode =
-                matching.GroupBy(level => (level.Pattern, level.Attribute)).FirstOrDefault()?.ToList() ?? [];
+            var levelsBySelector = matching.GroupBy(level => (level.Pattern, level.Attribute));
+            var levelsOfNode = levelsBySelector.FirstOrDefault()?.ToList() ?? [];
             unused.RemoveAll(levelsOfNode.Contains);
             var imported = levelsOfNode.OrderBy(level => level.Index).GroupBy(level => level.Index)
                 .Select(sameIndex => BuildLevel(node, [.. sameIndex])).OfType<FencingLevel>().ToList();
@@ -123,8 +136,8 @@ internal sealed class FencingImport(
         var deviceIds = parts.SelectMany(part => part.Devices).Select(NameSanitizer.Sanitize).Distinct().ToList();
         var found = deviceIds.SelectMany(
             id => _devices.Where(device => device.Id == id && device.Targets.Contains(node))).ToList();
-        if (found.Count == deviceIds.Count && found.Count is > 0 and <= FencingLevel.MaxDevices)
-            return new(node, found);
+        var canAllFenceNode = found.Count == deviceIds.Count;
+        if (canAllFenceNode && found.Count is > 0 and <= FencingLevel.MaxDevices) return new(node, found);
         ledger.Add(
             parts[0].Element, ImportImpact.Fencing,
             $"the level {parts[0].Element.Id} is left out: it needs 1 to {FencingLevel.MaxDevices} devices that all "

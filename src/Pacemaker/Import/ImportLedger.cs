@@ -7,13 +7,26 @@ namespace Ocf.Pacemaker;
 /// Records which settings an import has consumed, and collects its remarks. <see cref="Close"/> walks the whole input
 /// and reports the rest, so a setting that no translation knows cannot be dropped silently.
 /// </summary>
+/// <remarks>
+/// A remark's impact says what it affects, from fencing down to cosmetic. <c>Leftovers.Classify</c> looks up the impact
+/// and the reason for a setting that was not consumed, and returns null if the setting is harmless. Its first argument
+/// says where the setting is: <c>{section}</c> in corosync.conf, <c>&lt;element&gt;</c> in the CIB, or a word for the
+/// kind of a name-value pair (<c>nvpair</c>).
+/// </remarks>
 internal sealed class ImportLedger(string file, CibTree tree)
 {
     private readonly List<ImportRemark> _remarks = [];
+
+    // The pairs that were translated.
     private readonly HashSet<CibElement> _consumed = [];
+
+    // The pairs that had no effect somewhere. This matters only for a pair that was not consumed anywhere else.
     private readonly HashSet<CibElement> _overridden = [];
+
+    // The elements that were reported as left out, with everything inside them.
     private readonly HashSet<CibElement> _omitted = [];
 
+    // The elements by id. The id of a reference is that of another element, and nodes are not looked up by id.
     private readonly ILookup<string?, CibElement> _byId = tree.Root.Subtree
         .Where(each => each.Name is not ("resource_ref" or "obj_ref" or "node")).ToLookup(each => each.Peek("id"));
 
@@ -84,8 +97,10 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// </summary>
     public static string Describe(string name, string value, CibElement? element)
     {
+        // The parameters of an alert or its recipient are all treated as secret.
         var isSecret = Secrets.IsSecret(name, value)
             || element?.Parent is { Name: "instance_attributes", Parent.Name: "alert" or "recipient" };
+        // Climb from the pair, through its set, to the element that owns it.
         while (element is { Name: "nvpair" or "instance_attributes" or "meta_attributes" or "utilization" })
             element = element.Parent;
         var owner = element is null or { Name: "cluster_property_set" }
@@ -120,6 +135,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
     private void ReportUnconsumed(CibElement element, ImportImpact defaultImpact)
     {
         if (_omitted.Contains(element) || element is { Name: "status", IsRead: true }) return;
+        // An unknown setting gets the impact of the part of the CIB that it is in.
         defaultImpact = element.Name switch
         {
             _ when element.Name == "fencing-topology" || element.Peek("class") == "stonith" => ImportImpact.Fencing,
@@ -127,6 +143,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
             "operations" or "network" => ImportImpact.Operation,
             _ => defaultImpact,
         };
+        // An element that no reader has read gets one remark, which covers its content.
         if (element is { IsRead: false, Parent: { } parent })
         {
             if (element is { Name: "acls", Content: [] }) return;
@@ -137,6 +154,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
 
         if (element is { Name: "nvpair", Parent: { } set } && !_consumed.Contains(element))
             ReportUnconsumedPair(element, set, defaultImpact);
+        // The attributes whose value no reader has used. Those that could not be parsed get a reason of their own.
         foreach (var (name, value, line, use) in element.UnreadAttributes)
             if (use == CibUse.Invalid)
                 Add(file, line, defaultImpact, $"{Describe(name, value, element)} is left out: Ocf has no such value");

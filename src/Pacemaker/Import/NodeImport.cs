@@ -8,6 +8,10 @@ using Ocf.Scenarios;
 namespace Ocf.Pacemaker;
 
 /// <summary>Merges the nodes of the CIB with the node list of corosync.conf. The listed nodes come first.</summary>
+/// <remarks>
+/// A "listed" node has a section in that node list. An "unlisted" node is a member that only the CIB has. A remote node
+/// is defined by a connection resource. A "ring" is Corosync's word for a network.
+/// </remarks>
 internal sealed class NodeImport
 {
     private readonly List<NodeConfiguration> _nodes = [];
@@ -22,6 +26,7 @@ internal sealed class NodeImport
         var connections = input.Resources.Where(IsConnection).ToList();
         var nodesWithoutConnection =
             input.Nodes.Where(node => !connections.Exists(each => each.Id == node.Name)).ToList();
+        // This begins as all members of the CIB. MatchListedNodes removes those that are listed.
         var unlisted = nodesWithoutConnection.FindAll(node => node.Kind == NodeKind.Member);
         CheckCount(Math.Max(listed.Count, unlisted.Count));
         var matches = MatchListedNodes(listed, unlisted);
@@ -116,6 +121,7 @@ internal sealed class NodeImport
                 if (matches[i] is not null || unmatched.Find(each => isMatch(section, each)) is not { } node) continue;
                 matches[i] = node;
                 unmatched.Remove(node);
+                // Ask the user to check a guess, and a match whose name in corosync.conf differs from the CIB's.
                 if (isGuess || !NodeName.Same(node.Name, section["name"] ?? node.Name))
                     _ledger.Add(
                         section, "name", ImportImpact.Setup,
@@ -124,6 +130,7 @@ internal sealed class NodeImport
         }
     }
 
+    /// <summary>Adds a node of the node list. <paramref name="node"/> is its match in the CIB, if it has one.</summary>
     private void AddListed(CorosyncSection section, NodeDefinition? node, CorosyncSection? quorum)
     {
         var listedName = section.Consume("name");
@@ -180,6 +187,7 @@ internal sealed class NodeImport
         Add(node, new NodeConfiguration(name, Votes: 0, address) { IsRemote = true });
     }
 
+    /// <summary>Adds a node under a name that Ocf accepts, with the attributes of its CIB node, if any.</summary>
     private void Add(NodeDefinition? source, NodeConfiguration node)
     {
         CheckCount(_nodes.Count + 1);

@@ -6,7 +6,17 @@ using Ocf.Scenarios;
 namespace Ocf.Pacemaker;
 
 /// <summary>Translates the operations of a primitive into its monitors, timeouts and responses to failures.</summary>
+/// <remarks>
+/// In Pacemaker each action of a resource is an operation with its own timeout, and there may be several recurring
+/// monitors. In Ocf related actions share a timeout: a promotion uses that of the start, for example. There is one
+/// "main" monitor, which covers all roles and shares its timeout with probes and notifications. Any other is an
+/// "additional" monitor, with its own timeout, check level and role. An operation with the interval zero is not
+/// recurring, and such a monitor is a probe.
+/// </remarks>
+/// <param name="defaults">The CIB's default attributes for all operations.</param>
 /// <param name="defaultTimeout">The <c>default-action-timeout</c> property of Pacemaker 1.1.</param>
+/// <param name="properties">The imported cluster properties.</param>
+/// <param name="ledger">Receives the remarks.</param>
 internal sealed class OperationImport(
     IReadOnlyList<AttributeBlock> defaults, TimeSpan? defaultTimeout, ClusterProperties properties, ImportLedger ledger)
 {
@@ -28,8 +38,11 @@ internal sealed class OperationImport(
 
     /// <summary>Returns the resource with the monitors, timeouts and <c>on-fail</c> of its definition.</summary>
     /// <param name="resource">Must already have its id, its meta attributes and its clone's options.</param>
+    /// <param name="definition">The resource in the CIB.</param>
+    /// <param name="isPromotable">Whether the resource is part of a promotable clone.</param>
     public Resource AddTo(Resource resource, ResourceDefinition definition, bool isPromotable)
     {
+        // The list holds the actions that the cluster can call for this resource.
         var operations = ReadOperations(definition,
         [
             "start", "stop", "monitor", "reload", "reload-agent", .. ActionsIf(isPromotable, "promote", "demote"),
@@ -40,9 +53,12 @@ internal sealed class OperationImport(
         var (mainMonitors, additional) = SplitMonitors(recurring);
         // Probes and notifications use 'monitor-timeout'. A longer one must not delay the detection of a hung service,
         // so the main monitor then becomes an additional one, which has its own timeout.
+        // The first value is null if the CIB sets no such timeout, and the second if there is no main monitor.
         var longestProbeTimeout = GetNonRecurring("monitor", "notify").Max(each => each.Timeout);
         var longestMonitorTimeout = mainMonitors.Max(each => (TimeSpan?)each.EffectiveTimeout);
-        if (longestProbeTimeout > longestMonitorTimeout && additional.Count < WatchOptions.MaxMonitors)
+        var wouldDelayDetection = longestProbeTimeout is { } probeTimeout
+            && longestMonitorTimeout is { } monitorTimeout && probeTimeout > monitorTimeout;
+        if (wouldDelayDetection && additional.Count < WatchOptions.MaxMonitors)
         {
             additional.Insert(0,
                 new RecurringMonitor(mainMonitors.Min(each => each.Interval), MergeTimeouts(definition, mainMonitors)));
@@ -100,10 +116,12 @@ internal sealed class OperationImport(
                 && used.Exists(other => other.Source.IntervalMs == 0 && other.Name == each.Name))
                 ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: it is defined twice");
             else used.Add(operation);
+            // Keep the ledger from reporting these attributes as unknown. ChooseOnFail reads on-fail where it matters.
             if (each.IntervalMs == 0) ledger.ElementOf(each)?.IgnoreAttributes("role");
             ledger.ElementOf(each)?.IgnoreAttributes("on-fail");
         }
 
+        // A reload is not implied: its timeout counts only if the CIB configures one.
         var implied = actions.Except(["reload", "reload-agent", .. used.Select(each => each.Name)]);
         var impliedDefinitions = implied.Select(action => new OperationDefinition(
             Id: "", action, IntervalMs: 0, Role.Unknown, Enabled: true, OnFail: null, Timeout: null, Meta: []));
@@ -133,19 +151,27 @@ internal sealed class OperationImport(
     /// </summary>
     private (List<Operation> Plain, List<RecurringMonitor> Further) SplitMonitors(List<Operation> recurring)
     {
-        var mainMonitors = recurring.FindAll(each => GetCheckLevel(each) == 0 && each.Source.Role != Role.Stopped);
-        if (KeepsRoles && mainMonitors.Exists(each => each.Source.Role <= Role.Started))
-            mainMonitors.RemoveAll(each => each.Source.Role > Role.Started);
-        mainMonitors = mainMonitors.FindAll(
-            each => mainMonitors.Max(other => other.Interval) - each.Interval <= IntervalTolerance);
+        // A candidate for the main monitor has the basic check level, and watches a running resource.
+        var candidates = recurring.FindAll(each => GetCheckLevel(each) == 0 && each.Source.Role != Role.Stopped);
+        if (KeepsRoles && candidates.Exists(each => !HasCloneRole(each))) candidates.RemoveAll(HasCloneRole);
+
+        // The least frequent candidate is the main monitor, and those with nearly the same interval merge with it. The
+        // merged monitor gets the shortest of their intervals, so the others are reported.
+        var mainMonitors = candidates.FindAll(
+            each => candidates.Max(other => other.Interval) - each.Interval <= IntervalTolerance);
         foreach (var each in mainMonitors.Where(each => each.Interval > mainMonitors.Min(other => other.Interval)))
             ReportMerged(each);
-        // In Pacemaker a monitor without a role watches only the unpromoted instances.
-        if (mainMonitors.Find(each => each.Source.Role > Role.Started) is { } roleMonitor
-            && mainMonitors.DistinctBy(each => each.Source.Role == Role.Promoted).Count() == 1)
+
+        // The main monitor watches all roles, which is a change if the CIB asked for only one. In Pacemaker a monitor
+        // without a role watches only the unpromoted instances, so it counts as one for that role.
+        var watchesPromoted = mainMonitors.Exists(each => each.Source.Role == Role.Promoted);
+        var watchesUnpromoted = mainMonitors.Exists(each => each.Source.Role != Role.Promoted);
+        var watchesBothRoles = watchesPromoted && watchesUnpromoted;
+        if (mainMonitors.Find(HasCloneRole) is { } roleMonitor && !watchesBothRoles)
             ledger.Add(
                 roleMonitor.Source, ImportImpact.Cosmetic,
                 $"the monitor {roleMonitor.Source.Id} watches all roles here, not only {roleMonitor.Source.Role}");
+
         var additional = WithoutRoleDuplicates([.. recurring.Except(mainMonitors)]);
         foreach (var each in additional.Skip(WatchOptions.MaxMonitors))
             ledger.Omit(
@@ -157,18 +183,27 @@ internal sealed class OperationImport(
         return (mainMonitors, additionalMonitors.ToList());
     }
 
+    /// <summary>Whether a monitor is restricted to promoted or to unpromoted instances.</summary>
+    private static bool HasCloneRole(Operation monitor) => monitor.Source.Role is Role.Promoted or Role.Unpromoted;
+
     /// <summary>
     /// Drops a promoted-role monitor that duplicates a monitor without a role, because in Ocf the latter covers all
     /// roles.
     /// </summary>
     private List<Operation> WithoutRoleDuplicates(List<Operation> monitors)
     {
-        var duplicates = monitors.FindAll(each => each.Source.Role == Role.Promoted && monitors.Exists(other =>
-            other.Source.Role == Role.Unknown
-                && (GetCheckLevel(other), other.EffectiveTimeout) == (GetCheckLevel(each), each.EffectiveTimeout)
-            && other.Interval < each.Interval && each.Interval - other.Interval <= IntervalTolerance));
+        var duplicates = monitors.FindAll(
+            each => each.Source.Role == Role.Promoted && monitors.Exists(other => IsCoveredBy(each, other)));
         duplicates.ForEach(ReportMerged);
         return [.. monitors.Except(duplicates)];
+
+        // Whether the other monitor has no role, does the same check, and runs slightly more often.
+        static bool IsCoveredBy(Operation promoted, Operation other) =>
+            other.Source.Role == Role.Unknown
+            && GetCheckLevel(other) == GetCheckLevel(promoted)
+            && other.EffectiveTimeout == promoted.EffectiveTimeout
+            && other.Interval < promoted.Interval
+            && promoted.Interval - other.Interval <= IntervalTolerance;
     }
 
     private void ReportMerged(Operation monitor) => ledger.Add(
@@ -214,19 +249,25 @@ internal sealed class OperationImport(
     {
         var defaultResponse = action == "stop" ? OnFail.Fence : OnFail.Restart;
         var configured = operations.ConvertAll(each => each.Consume("on-fail", CibValue.ParseEnum<OnFail>));
+        // The responses are ordered by severity.
         var response = configured.Where(each => each is { } value && IsSupported(value)).Max() ?? defaultResponse;
         // An administrator who ignores a failed stop does not want the node fenced for it.
         if (action == "stop" && configured.Contains(OnFail.Ignore)) response = OnFail.Block;
         // Without fencing Pacemaker blocks a failed stop, and stops after any other failure.
         if (response == OnFail.Fence && action != "stop" && !properties.FencingEnabled) return OnFail.Stop;
-        // An unpromoted instance is restarted, as it has nothing to demote.
-        foreach (var (operation, ownResponse) in operations.Zip(
-            configured, (each, value) => (each, value ?? defaultResponse)))
-            if (ownResponse != response && (ownResponse, response) != (OnFail.Restart, OnFail.Demote))
-                ledger.Add(
-                    operation.Source, response == OnFail.Fence ? ImportImpact.Fencing : ImportImpact.Placement,
-                    $"on-fail={ownResponse} of {action} became {response}: ".ToLowerInvariant()
-                        + ExplainChange(ownResponse));
+        foreach (var (operation, configuredResponse) in operations.Zip(configured))
+        {
+            var ownResponse = configuredResponse ?? defaultResponse;
+            // With 'demote', an unpromoted instance is still restarted, as it has nothing to demote. A monitor that
+            // asks for a restart therefore needs no remark.
+            var isRestartKept = ownResponse == OnFail.Restart && response == OnFail.Demote;
+            if (ownResponse == response || isRestartKept) continue;
+            ledger.Add(
+                operation.Source, response == OnFail.Fence ? ImportImpact.Fencing : ImportImpact.Placement,
+                $"on-fail={ownResponse} of {action} became {response}: ".ToLowerInvariant()
+                    + ExplainChange(ownResponse));
+        }
+
         return response;
 
         string ExplainChange(OnFail requested)
@@ -246,6 +287,9 @@ internal sealed class OperationImport(
     }
 
     /// <summary>An operation of the CIB, with its attributes and the operation defaults resolved.</summary>
+    /// <param name="Source">The operation as it was read, or as the import has implied it.</param>
+    /// <param name="Element">Its XML element; null for an implied operation.</param>
+    /// <param name="Meta">Its meta attributes and parameters, followed by the operation defaults.</param>
     /// <param name="Timeout">Null if neither the operation nor a default gives one.</param>
     private sealed record Operation(OperationDefinition Source, CibElement? Element, Attributes Meta, TimeSpan? Timeout)
     {
@@ -255,6 +299,7 @@ internal sealed class OperationImport(
 
         public TimeSpan Interval => TimeSpan.FromMilliseconds(Source.IntervalMs);
 
+        /// <summary>Returns an attribute of the element or, if it has none, consumes the pair of that name.</summary>
         public T? Consume<T>(string name, Func<string, T?> parse) where T : struct =>
             Meta.OwnOrConsume(Element?.Value(name, parse), name, parse);
     }

@@ -9,6 +9,11 @@ namespace Ocf.Pacemaker;
 /// must be reset before it can write a poison pill for the other. In Ocf that needs a head start of a quarter of the
 /// pill's timeout, which a random or short delay does not ensure.
 /// </summary>
+/// <remarks>
+/// Each of the two nodes waits for its fencing delay, and then writes a pill for the other. The "fast" node is the one
+/// with the shorter fixed delay, and is meant to win. It is sure to win only if the slow node's shortest delay exceeds
+/// the fast node's longest by the head start.
+/// </remarks>
 internal static class PillRace
 {
     /// <summary>Returns the cluster with delays that let one node win the race, and reports each change.</summary>
@@ -20,6 +25,7 @@ internal static class PillRace
         var hasPriority = cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
             && cluster.Groups.Any(group => group.Priority != 0);
         // Without any delay that favours a node, the cluster is unsafe under Pacemaker too, and is only reported.
+        // The fast node's shortest delay is the least of the four, so these two tests mean that all four are equal.
         var haveSameFixedDelay = fast.MinDelay == slow.MaxDelay && fast.MinDelay == fast.MaxDelay;
         if (haveSameFixedDelay && cluster.Properties.PriorityFencingDelay == TimeSpan.Zero)
         {
@@ -35,6 +41,7 @@ internal static class PillRace
         {
             cluster = cluster.WithDevices(device => device.IsPoisonPill ? device with { DelayMax = default } : device);
             var delays = slow.Pill.Delays.ToArray();
+            // Recompute the racers, because dropping the random delays may have shortened the fast node's longest one.
             delays[slow.Node.Index] = GetRacers(cluster)[0].MaxDelay + headStart;
             cluster = cluster.WithDevices(each => each.Id == slow.Pill.Id ? each with { Delays = delays } : each);
             ledger.Add(
@@ -57,6 +64,8 @@ internal static class PillRace
         var racers = GetRacers(cluster);
         var fast = racers[0];
         var slow = racers[1];
+        // The worst case is that the slow node has the higher priority. The fast node then waits for the priority delay
+        // too, and must lose by the head start.
         var requiredDelay = slow.MaxDelay - fast.MinDelay + slow.Pill.Timeout / 4;
         if (cluster.Properties.PriorityFencingDelay >= requiredDelay) return cluster;
         requiredDelay = TimeSpan.FromSeconds(Math.Ceiling(requiredDelay.TotalSeconds));
@@ -72,13 +81,17 @@ internal static class PillRace
     private static List<Racer> GetRacers(ClusterConfiguration cluster) =>
     [
         .. from node in cluster.MemberNodes.Select(each => each)
-           let levels = cluster.LevelsOf((cluster.MemberNodes - node).Lowest).ToList()
+           let peer = (cluster.MemberNodes - node).Lowest
+           let levels = cluster.LevelsOf(peer).ToList()
+           // A node without a pill for its peer yields no racer.
            from pill in levels.SelectMany(level => level.Devices).Where(each => each.IsPoisonPill).Take(1)
+           // The delays of the pill's level and of all levels before it hold back the pill.
            let levelsUpToPill = levels[..(levels.FindIndex(level => level.Devices.Contains(pill)) + 1)]
            let earliest = levelsUpToPill.Max(level => level.DelayOf(node, random: 0))
            let maxRandomDelay = levelsUpToPill.SelectMany(level => level.Devices).Max(each => each.DelayMax)
+           let latest = maxRandomDelay > earliest ? maxRandomDelay : earliest
            orderby earliest
-           select new Racer(node, pill, earliest, maxRandomDelay > earliest ? maxRandomDelay : earliest),
+           select new Racer(node, pill, earliest, latest),
     ];
 
     /// <summary>A node, the poison pill that it writes for its peer, and its shortest and longest delay.</summary>

@@ -8,14 +8,20 @@ namespace Ocf.Pacemaker;
 internal static class PropertyImport
 {
     private const string NoQuorumPolicyName = "no-quorum-policy";
+
+    /// <summary>The highest value of batch-limit, node-action-limit and migration-limit that is imported.</summary>
     private const int MaxLimit = 1000;
 
+    /// <summary>
+    /// Reads the properties, and marks them as translated. A missing or invalid one gets its default.
+    /// </summary>
     public static ClusterProperties Translate(Attributes options, Attributes resourceDefaults)
     {
         var ocfDefaults = ClusterProperties.Default;
         var health = options.Consume("node-health-strategy", ParseHealthStrategy) ?? ocfDefaults.NodeHealthStrategy;
         return new ClusterProperties(
             options.ConsumeBoolean("fencing-enabled|stonith-enabled", ocfDefaults.FencingEnabled),
+            // "suicide" is the older name of "fence".
             options.Consume(
                 NoQuorumPolicyName, text => CibValue.ParseEnum<NoQuorumPolicy>(text == "suicide" ? "fence" : text))
                 ?? ocfDefaults.NoQuorumPolicy,
@@ -27,6 +33,7 @@ internal static class PropertyImport
         {
             PlacementStrategy = options.Consume("placement-strategy", CibValue.ParseEnum<PlacementStrategy>) ?? default,
             NodeHealthStrategy = health,
+            // A health score that the strategy does not use stays unread, so that it is reported as left out.
             HealthScores = HealthScores.Read(
                 (name, fallback) => health.Counts(name) ? options.ConsumeScore(name, fallback) : fallback),
             StartFailureIsFatal = options.ConsumeBoolean("start-failure-is-fatal", ocfDefaults.StartFailureIsFatal),
@@ -67,6 +74,7 @@ internal static class PropertyImport
         return cluster with { Properties = properties with { NoQuorumPolicy = NoQuorumPolicy.Stop } };
     }
 
+    /// <summary>Parses a name such as <c>migrate-on-red</c>, whose enum member has no hyphens.</summary>
     private static NodeHealthStrategy? ParseHealthStrategy(string text) =>
         CibValue.ParseEnum<NodeHealthStrategy>(text.Replace("-", "", StringComparison.Ordinal));
 }

@@ -8,7 +8,14 @@ namespace Ocf.Pacemaker;
 /// Translates the <c>quorum</c> section of corosync.conf, following votequorum(5) and corosync-qdevice(8).
 /// <see cref="ImportLedger"/> reports each key that is not consumed here.
 /// </summary>
+/// <remarks>
+/// To "consume" a key is to read it and mark it as handled. The quorum device is configured in the subsections
+/// <c>device</c>, <c>net</c> and <c>heuristics</c>, and becomes an arbiter in Ocf. Its algorithm is <c>ffsplit</c>
+/// (fifty-fifty split) or <c>lms</c> (last man standing).
+/// </remarks>
+/// <param name="file">The corosync.conf.</param>
 /// <param name="members">The members. The nodes of Corosync's node list come first, in its order.</param>
+/// <param name="ledger">Receives the remarks.</param>
 internal sealed partial class QuorumImport(
     CorosyncFile file, IReadOnlyList<NodeConfiguration> members, ImportLedger ledger)
 {
@@ -17,6 +24,7 @@ internal sealed partial class QuorumImport(
     private readonly CorosyncSection _net = GetSectionOrEmpty(file, "net");
     private readonly CorosyncSection _heuristics = GetSectionOrEmpty(file, "heuristics");
 
+    /// <summary>The nodes of Corosync's node list, each with its <c>nodeid</c>, or null if it has none.</summary>
     private readonly (long? Id, string Name)[] _nodes =
         [.. file.Nodes.Zip(members, (section, node) => (ParseNumber(section["nodeid"]), node.Name))];
 
@@ -28,7 +36,8 @@ internal sealed partial class QuorumImport(
         var lastManStanding = ImportLastManStanding();
         var device = ImportDevice(isDisabled: tieBreaker is not null || lastManStanding is not null);
         var twoNode = ConsumeFlag("two_node");
-        if (twoNode && (members.Count != 2 || tieBreaker is not null || device is not null))
+        var hasOtherTieBreaker = tieBreaker is not null || device is not null;
+        if (twoNode && (members.Count != 2 || hasOtherTieBreaker))
         {
             Omit(_quorum, "two_node", members.Count == 2 ? "the tie-breaker takes its place" : "it needs two nodes");
             twoNode = false;
@@ -107,8 +116,9 @@ internal sealed partial class QuorumImport(
             + "cluster, and replace the zeros of 'fingerprint'");
         var isLms = _net["algorithm"] is "lms" or "2nodelms";
         OmitUnlessSupported(_net, "algorithm", "ffsplit takes its place", "ffsplit", "lms", "2nodelms");
-        OmitUnlessSupported(
-            _device, "votes", "the algorithm alone says what the arbiter decides", $"{(isLms ? TotalVotes - 1 : 1)}");
+        // Only the number of votes that goes with the algorithm is supported.
+        var impliedVotes = isLms ? TotalVotes - 1 : 1;
+        OmitUnlessSupported(_device, "votes", "the algorithm alone says what the arbiter decides", $"{impliedVotes}");
         OmitUnlessSupported(_net, "tls", "the arbiter always uses TLS", "on", "required");
         OmitUnlessSupported(
             _net, "keep_active_partition_tie_breaker", "the arbiter always prefers that partition", "on");
@@ -149,6 +159,7 @@ internal sealed partial class QuorumImport(
                 "sync" => HeuristicsMode.Sync,
                 _ => HeuristicsMode.Off,
             },
+            // These defaults are those of corosync-qdevice.
             Timeout = ConsumeMilliseconds(_heuristics, "timeout", deviceTimeout / 2),
             Interval = ConsumeMilliseconds(_heuristics, "interval", deviceTimeout * 3),
             Commands = commands,
@@ -165,11 +176,13 @@ internal sealed partial class QuorumImport(
         if (text is WitnessOptions.Lowest or WitnessOptions.Highest)
         {
             var byId = _nodes.OrderBy(node => node.Id);
-            return byId.SequenceEqual(_nodes)
-                ? [text]
-                : [.. (text == WitnessOptions.Lowest ? byId : byId.Reverse()).Select(node => node.Name)];
+            var areIdsInListOrder = byId.SequenceEqual(_nodes);
+            if (areIdsInListOrder) return [text];
+            var mostPreferredFirst = text == WitnessOptions.Lowest ? byId : byId.Reverse();
+            return [.. mostPreferredFirst.Select(node => node.Name)];
         }
 
+        // Otherwise the value is a list of node ids. For an unknown id, Find returns a pair whose name is null.
         var names = new List<string>();
         foreach (var id in text.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries).Distinct())
             if (Array.Find(_nodes, node => $"{node.Id}" == id).Name is { } name) names.Add(name);

@@ -9,6 +9,11 @@ namespace Ocf.Pacemaker;
 /// Translates the primitives, groups, clones and bundles of a CIB into resource groups, and records the name that each
 /// gets in Ocf. A primitive on its own becomes a group with one member.
 /// </summary>
+/// <remarks>
+/// An "id" is a resource's id in the CIB, and a "name" is what it is called in Ocf. An anonymous clone, whose instances
+/// are interchangeable, becomes one group with clone options. A globally unique clone or a bundle becomes one group for
+/// each instance, all copied from a pattern. To "consume" an attribute is to read it and mark it as translated.
+/// </remarks>
 internal sealed class ResourceImport(
     SchedulerInput input, NodeImport nodes, ClusterProperties properties, OperationImport operations,
     ImportLedger ledger)
@@ -17,12 +22,24 @@ internal sealed class ResourceImport(
     public const string PromotedNodeMaxOption = "promoted-node-max|master-node-max";
 
     private readonly List<ResourceGroup> _groups = [];
+
+    // Each group under its own name, and under the name of each of its members.
     private readonly Dictionary<string, ResourceGroup> _byName = new(StringComparer.Ordinal);
+
+    // The globally unique clones and bundles, by name.
     private readonly Dictionary<string, UniqueClone> _uniqueClones = new(StringComparer.Ordinal);
     private readonly HashSet<string> _reservedNames = new(StringComparer.Ordinal);
+
+    // The name for each CIB id. Everything inside a clone has the clone's name.
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
+
+    // For Pacemaker's name of an instance of a unique clone or bundle, such as "ip:0", its name in Ocf ("ip-0").
     private readonly Dictionary<string, string> _instanceNames = new(StringComparer.Ordinal);
+
+    // The clone-min of each globally unique clone, by name. It is at least 1.
     private readonly Dictionary<string, int> _minInstances = new(StringComparer.Ordinal);
+
+    // The number of resources in all groups so far, which is the index of the next one.
     private int _resourceCount;
 
     public IReadOnlyList<ResourceGroup> Groups => _groups;
@@ -67,7 +84,9 @@ internal sealed class ResourceImport(
     {
         var inner = UniqueImport.ToContainerGroup(bundle, container);
         UniqueImport.ReportLosses(bundle, container, ledger);
-        // Only an anonymous clone lets a resource be colocated with any of its instances, as HAProxy's addresses are.
+        // A bundle normally becomes separate instances. But only an anonymous clone lets a resource be colocated with
+        // any one instance, as an address is with a replica of HAProxy. So a bundle that is the primary side of such a
+        // colocation becomes an anonymous clone, if its replicas are identical and each can have a node to itself.
         var isClone = UniqueImport.AreReplicasIdentical(container) && container.Replicas <= nodes.All.Count
             && input.Colocations.Any(each => each.Primary == bundle.Id && each.Score > 0);
         CloneOptions? cloneOptions = isClone
@@ -82,11 +101,16 @@ internal sealed class ResourceImport(
     {
         var minInstances = Math.Max(1, meta.ConsumeScore("clone-min", defaultValue: 0));
         _minInstances[unique.Id] = minInstances;
+        // Ocf can wait for one instance or for all of them, but not for a number in between.
         if (minInstances > 1 && minInstances < unique.Max)
             meta.AddRemark("clone-min", ImportImpact.Placement, "is left out: one instance is enough");
         AddInstances(unique, inner);
     }
 
+    /// <summary>
+    /// Adds a group for each instance of a unique clone or bundle. <paramref name="inner"/> is the CIB's resource or
+    /// group of which the instances are copies.
+    /// </summary>
     private void AddInstances(UniqueClone clone, ResourceDefinition inner)
     {
         if (clone.Pattern.Members.Any(member => member.AllowsMigration))
@@ -106,8 +130,8 @@ internal sealed class ResourceImport(
         group.MigrationObstacle is null ? group : WithoutMigration(group, group);
 
     /// <summary>
-    /// Returns the group with <c>allow-migrate</c> turned off, and reports why <paramref name="running"/> cannot
-    /// migrate.
+    /// Returns the group with <c>allow-migrate</c> turned off, and reports why it cannot migrate. The reason comes from
+    /// <paramref name="running"/>: the group itself or, if that is the pattern of a clone, one of its instances.
     /// </summary>
     private ResourceGroup WithoutMigration(ResourceGroup group, ResourceGroup running)
     {
@@ -177,6 +201,7 @@ internal sealed class ResourceImport(
         var isPrimitive = definition.Kind == ResourceKind.Primitive;
         var memberPaths =
             isPrimitive ? [path] : definition.Children.Select(member => path.Prepend(member).ToArray()).ToList();
+        // The class of the first member whose agent Ocf cannot run, or null if it can run all.
         var unsupportedClass = memberPaths.Find(
             memberPath => memberPath[0].Class is not ("ocf" or "systemd" or "lsb" or "service"))?[0].Class;
         if (unsupportedClass is not null || memberPaths.Count == 0)
@@ -195,6 +220,7 @@ internal sealed class ResourceImport(
         {
             Index = _resourceCount + i, Id = isPrimitive ? id : ReserveName(memberPath[0].Id),
         }).ToList();
+        // A member of an anonymous clone goes by the clone's name.
         foreach (var (memberPath, member) in memberPaths.Zip(members))
             _names[memberPath[0].Id] = clone is null ? member.Id : id;
         var defaults = ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness };
@@ -232,6 +258,7 @@ internal sealed class ResourceImport(
     private string ReserveName(string id)
     {
         var name = NameSanitizer.Sanitize(id);
+        // Try the names ID-rsc1, ID-rsc2 and so on, until one belongs to no node and can be reserved.
         for (var attempt = 1; nodes.Find(name) is not null || !_reservedNames.Add(name); attempt++)
             name = NameSanitizer.Sanitize($"{id}-rsc{attempt}");
         if (name != id)

@@ -8,7 +8,14 @@ namespace Ocf.Pacemaker;
 /// <summary>
 /// Translates SBD fencing. SBD with a disk becomes a poison pill device, and diskless SBD becomes a watchdog device.
 /// </summary>
+/// <remarks>
+/// SBD is Pacemaker's daemon for self-fencing. The "wait" is how long the other nodes wait before they assume that a
+/// lost node has reset itself, and becomes the device's timeout. For a disk, SBD calls it <c>msgwait</c>.
+/// </remarks>
 /// <param name="file">The settings of <c>/etc/sysconfig/sbd</c>. Empty if that file was not given.</param>
+/// <param name="options">The cluster properties of the CIB.</param>
+/// <param name="cluster">The cluster as it has been imported so far.</param>
+/// <param name="ledger">Receives the remarks.</param>
 internal sealed class SbdImport(
     CorosyncSection file, Attributes options, ClusterConfiguration cluster, ImportLedger ledger)
 {
@@ -23,7 +30,10 @@ internal sealed class SbdImport(
     public static bool HasDisk(ResourceDefinition resource) =>
         resource is { Class: "stonith", Type: "external/sbd" or "fence_sbd" } || resource.Children.Any(HasDisk);
 
-    /// <summary>Whether the cluster properties turn on watchdog fencing, which needs no disk.</summary>
+    /// <summary>
+    /// Whether the cluster properties turn on watchdog fencing, which needs no disk. Any timeout but zero does, even a
+    /// negative one.
+    /// </summary>
     public static bool IsDiskless(Attributes options) =>
         CibValue.ParseTimeout(options.Peek(WatchdogTimeoutOption)?.TrimStart('-') ?? "") is not null;
 
@@ -59,11 +69,12 @@ internal sealed class SbdImport(
             return null;
         }
 
+        var parameters = GetWatchdogParameters();
+        var timeout = RaiseToMinimum(
+            wait, isPill: false, outcome => options.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, outcome));
         return new FencingDevice(
-            devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, GetWatchdogParameters(),
-            RaiseToMinimum(wait, isPill: false, outcome =>
-                options.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, outcome)),
-            new TimeSpan[cluster.Nodes.Count]);
+            Index: devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, parameters, timeout,
+            Delays: new TimeSpan[cluster.Nodes.Count]);
     }
 
     /// <summary>Sets the parameters and the timeout of a watchdog or poison pill device.</summary>
@@ -71,6 +82,8 @@ internal sealed class SbdImport(
     {
         var id = resource.Id;
         var hasDisk = HasDisk(resource);
+        // There are three cases: SBD's own agent for a disk, Ocf's poison pill agent (which needs no translation), and
+        // a plain watchdog.
         TimeSpan wait;
         if (hasDisk) wait = EstimateMsgwait(device);
         else if (device.IsPoisonPill) wait = device.Timeout;
@@ -83,8 +96,9 @@ internal sealed class SbdImport(
             ledger.Add(
                 id, ImportImpact.Setup,
                 $"the msgwait of {id} is estimated as {TimeText.Write(wait)}: compare 'timeout' with 'sbd dump'");
-        return device with { Timeout = timeout,
-            Parameters = [.. deviceParameters.UnionBy(GetWatchdogParameters(), each => each.Key)] };
+        // The resource's own parameters take precedence over those from SBD's file.
+        var allParameters = deviceParameters.UnionBy(GetWatchdogParameters(), each => each.Key);
+        return device with { Timeout = timeout, Parameters = [.. allParameters] };
     }
 
     /// <summary>Returns the reason why the cluster cannot get an implied watchdog device, or null if it can.</summary>
@@ -113,7 +127,7 @@ internal sealed class SbdImport(
 
     /// <summary>
     /// Estimates msgwait, which is stored only on the disk. Vendors advise a fencing timeout that exceeds it by a
-    /// fifth.
+    /// fifth, so it is five sixths of a configured timeout. With the default timeout, SBD's default is assumed.
     /// </summary>
     private TimeSpan EstimateMsgwait(FencingDevice device) => device.Timeout == ClusterProperties.Default.FencingTimeout
         ? GetDefaultWait()
@@ -122,11 +136,13 @@ internal sealed class SbdImport(
     /// <summary>Raises a wait to the minimum that Ocf's watchdog fencing needs, and reports if it does so.</summary>
     private TimeSpan RaiseToMinimum(TimeSpan wait, bool isPill, Action<string> report)
     {
+        // Every wait must last a number of tokens. A plain watchdog in a cluster with a witness may need longer.
+        var tokenMinimum = cluster.Timing.Token * WatchdogTimes.LeastTokens;
         var minimum = !isPill && cluster.Quorum.Witness is { } witness
             ? WatchdogTimes.GetMinimumWaitWithWitness(witness, cluster.Timing)
-            : cluster.Timing.Token * WatchdogTimes.LeastTokens;
+            : tokenMinimum;
         if (wait >= minimum) return wait;
-        var explanation = minimum > cluster.Timing.Token * WatchdogTimes.LeastTokens
+        var explanation = minimum > tokenMinimum
             ? "must outlast the wait for the quorum device; a shorter 'timeout' there or a"
             : $"needs at least {WatchdogTimes.LeastTokens} tokens here; a";
         report($"became {TimeText.Write(minimum)}: a watchdog {explanation} shorter 'token' allows a faster failover");

@@ -44,18 +44,28 @@ internal sealed class ModelResource(
 
     public bool IsCloned => Outermost.Kind == ResourceKind.Clone;
 
+    /// <summary>Whether it is, or is part of, a promotable clone or a bundle with promoted replicas.</summary>
     public bool IsPromotable => IsCloned ? Outermost.IsMetaTrue("promotable") : MaxPromotedReplicas > 0;
 
-    /// <summary>Whether at most one of its instances is promoted at a time.</summary>
-    public bool HasOnePrimary => IsCloned
-        ? IsPromotable && (Outermost.Meta("promoted-max") ?? Outermost.Meta("master-max")) is null or "1"
-        : MaxPromotedReplicas == 1;
+    /// <summary>Whether it is promotable, and at most one of its instances is promoted at a time.</summary>
+    public bool HasOnePrimary
+    {
+        get
+        {
+            if (!IsCloned) return MaxPromotedReplicas == 1;
+            if (!IsPromotable) return false;
+            // 'master-max' is the older name. If neither is set, the limit is 1.
+            var promotedMax = Outermost.Meta("promoted-max") ?? Outermost.Meta("master-max");
+            return promotedMax is null or "1";
+        }
+    }
 
     public IEnumerable<string> ParameterNames =>
         definition.Parameters.SelectMany(block => block.Values).Select(pair => ParameterName.ForAgent(pair.Key));
 
     public IEnumerable<OperationDefinition> Monitors => definition.Operations.Where(each => each.Name == "monitor");
 
+    /// <summary>The <c>promoted-max</c> of its bundle, or zero outside a bundle.</summary>
     private int MaxPromotedReplicas => Outermost.Definition.Container?.PromotedMax ?? 0;
 
     /// <summary>

@@ -6,6 +6,12 @@ namespace Ocf.Pacemaker;
 /// Reads one section of constraints in the output of <c>pcs config</c>. The old layout has the options in parentheses.
 /// The new one has sentences such as <c>resource 'a' with resource 'b'</c>, with the options on the line below.
 /// </summary>
+/// <remarks>
+/// A line has the form <c>LABEL: REST</c>, where the label may be missing, and its children are the lines that are
+/// indented below it. <c>Consume</c> returns the children with certain labels and marks them as read, so that the
+/// remaining lines can be reported. A <c>Take…</c> method consumes the next word of a line if it fits.
+/// </remarks>
+/// <param name="draft">Receives the constraints.</param>
 /// <param name="kind">The CIB element name of the section's constraints.</param>
 internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
 {
@@ -47,6 +53,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     private static XElement ParseExpression(PcsLine line)
     {
         var words = line.SplitWords();
+        // The ranges of a date specification follow in a child line, so the line itself has no expression to parse.
         var expression = line.Children.Exists(each => each.Label == "Date Spec")
             ? line.Whole.Element("date_expression", ("operation", "date_spec"))
             : words.TakeExpression();
@@ -80,19 +87,13 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     {
         if (words.Next?.Is("set") == true) return words.ParseSets(constraint);
         if (kind == "rsc_location") return ParseLocation(words, constraint);
-        var (first, conjunction, second) =
-            kind == "rsc_order" ? ("first", "then", "then") : ("rsc", "with", "with-rsc");
-        ParseSide(first);
-        if (kind != "rsc_ticket")
-        {
-            if (words.TakeKeyword(conjunction) is null) return null;
-            ParseSide(second);
-            ParseUnlabelledStrength(words, constraint);
-        }
-        else if (words.TakeAll(word => word.Is("depends", "on")) is [_, _] && words.TakeKeyword("ticket") is not null)
-            constraint.SetAttributeValue("ticket", words.Take("a ticket").Text);
-        else if (words.Next?.IsPair != true) return null;
+        ParseSide(kind == "rsc_order" ? "first" : "rsc");
+        if (kind == "rsc_ticket") return ParseTicket(words, constraint);
 
+        // An order reads "A then B", and a colocation "A with B".
+        if (words.TakeKeyword(kind == "rsc_order" ? "then" : "with") is null) return null;
+        ParseSide(kind == "rsc_order" ? "then" : "with-rsc");
+        ParseUnlabelledStrength(words, constraint);
         return constraint;
 
         // Parses "[ACTION or ROLE] [resource] ID" into the attributes that begin with the name. Roles are capitalized.
@@ -109,6 +110,21 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         }
     }
 
+    /// <summary>
+    /// Parses what follows the resource of a ticket constraint: <c>depends on ticket NAME</c>, or else options, which
+    /// the caller reads. Returns null if neither follows.
+    /// </summary>
+    private static XElement? ParseTicket(CibStatement words, XElement constraint)
+    {
+        if (words.TakeAll(word => word.Is("depends", "on")) is [_, _] && words.TakeKeyword("ticket") is not null)
+        {
+            constraint.SetAttributeValue("ticket", words.Take("a ticket").Text);
+            return constraint;
+        }
+
+        return words.Next is { IsPair: true } ? constraint : null;
+    }
+
     /// <summary>Early releases of pcs 0.9 print <c>(Mandatory)</c> and <c>(INFINITY)</c> without a label.</summary>
     private void ParseUnlabelledStrength(CibStatement words, XElement constraint)
     {
@@ -118,6 +134,10 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
             constraint.SetAttributeValue("score", score.Text);
     }
 
+    /// <summary>
+    /// Parses <c>[ROLE] resource [pattern] ID [prefers|avoids node NODE with score SCORE]</c>. Without the last part,
+    /// rules follow in the lines below. Returns null if the words are no location.
+    /// </summary>
     private static XElement? ParseLocation(CibStatement words, XElement location)
     {
         location.SetAttributeValue("role", words.TakeRole());
@@ -158,6 +178,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         foreach (var each in line.Consume("Resource Set"))
         {
             var set = each.Whole.Element("resource_set").WithOptions(each.ConsumePairs());
+            // The ids follow the label "Resources", and may continue in unlabelled lines below it.
             var members = each.Consume("Resources")
                 .SelectMany(list => list.Consume("").Prepend(list))
                 .SelectMany(list => list.SplitWords().TakeAll(_ => true))

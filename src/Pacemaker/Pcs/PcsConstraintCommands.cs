@@ -3,12 +3,17 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>Applies a <c>pcs constraint</c> command to a draft.</summary>
+/// <remarks>
+/// The command is consumed word by word. <c>TakePhrase</c> consumes its keywords if they come next, with '|' between
+/// alternative spellings. A "pair" is a word of the form <c>NAME=VALUE</c>.
+/// </remarks>
 internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
 {
     private const string Infinity = "INFINITY";
 
     private static readonly string[] Kinds = ["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"];
 
+    /// <summary>Parses the words after <c>pcs constraint</c>, and changes the draft accordingly.</summary>
     /// <returns>False if the command is unknown.</returns>
     public bool Apply()
     {
@@ -60,6 +65,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         draft.AddConstraint(words.ParseOptions(location));
     }
 
+    /// <summary>Applies <c>prefers NODE[=SCORE]...</c>, <c>avoids NODE[=SCORE]...</c> or <c>rule ...</c>.</summary>
     private void ApplyLocationCommand((string Attribute, string Name) target)
     {
         var verb = words.Require("prefers", "avoids", "rule");
@@ -73,8 +79,10 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         foreach (var node in words.TakeAll(_ => true))
         {
             var score = node.IsPair ? node.Value : Infinity;
-            // A second score for the same node replaces the first.
-            draft.LocationsOf(target.Attribute == "rsc" ? target.Name : "")
+            // A second score for the same node replaces the first. The draft lists locations with a pattern under the
+            // empty name, and also lists deleted locations, which have no parent.
+            var knownLocations = draft.LocationsOf(target.Attribute == "rsc" ? target.Name : "");
+            knownLocations
                 .Where(each => each.Parent is not null)
                 .Where(each =>
                     each.AttributeText(target.Attribute) == target.Name && each.AttributeText("node") == node.Name)
@@ -88,17 +96,21 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     /// <summary>Parses a rule, which replaces the node and score of the location. Returns the location.</summary>
     private XElement AddRule(XElement location)
     {
+        // The options come first. A word with a blank before its '=' is no option, and belongs to the rule.
         var options = words.TakeAll(word => word.IsPair && !word.Name.Contains(' '));
         var rule = words.TakeRule(words.Keyword);
         foreach (var pair in options)
-            if (pair.Name == "constraint-id") location.SetAttributeValue("id", pair.Value);
+        {
             // Early guides give the name of a node attribute as the score.
-            else if (pair is { Name: "score", Value: [>= 'a' and <= 'z', ..] }
-                && CibValue.ParseScore(pair.Value) is null)
-                rule.SetAttributeValue("score-attribute", pair.Value);
+            var namesScoreAttribute = pair is { Name: "score", Value: [>= 'a' and <= 'z', ..] }
+                && CibValue.ParseScore(pair.Value) is null;
+            if (pair.Name == "constraint-id") location.SetAttributeValue("id", pair.Value);
+            else if (namesScoreAttribute) rule.SetAttributeValue("score-attribute", pair.Value);
             else pair.SetOn(pair.Name == "resource-discovery" ? location : rule);
-        if (rule.AttributeText("score") + rule.AttributeText("score-attribute") == "")
-            rule.SetAttributeValue("score", Infinity);
+        }
+
+        var hasScore = rule.AttributeText("score") != "" || rule.AttributeText("score-attribute") != "";
+        if (!hasScore) rule.SetAttributeValue("score", Infinity);
         location.Attributes().Where(each => each.Name.LocalName is "node" or "score").Remove();
         location.Add(rule);
         return location;

@@ -8,10 +8,13 @@ namespace Ocf.Pacemaker;
 internal sealed class PcsDraft
 {
     private readonly XElement _configuration = CibText.NewConfiguration();
+
+    // Every element that was added with an id. A deleted one stays here, but is no longer part of the configuration.
     private readonly Dictionary<string, XElement> _elementsById = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<XElement>> _locationsByResource = new(StringComparer.Ordinal);
     private readonly List<ImportRemark> _remarks = [];
 
+    /// <summary>The settings outside the CIB: the node list, Corosync, SBD and Booth.</summary>
     public PcsSetup Setup { get; } = new();
 
     /// <summary>See <see cref="CibText.SkippedChecks"/>.</summary>
@@ -20,6 +23,7 @@ internal sealed class PcsDraft
     /// <summary>See <see cref="CibText.HasSkippedCommands"/>.</summary>
     public bool HasLeftOut { get; set; }
 
+    /// <summary>Returns a section of the configuration, such as <c>resources</c>, and adds it if needed.</summary>
     public XElement Section(string name) => _configuration.GetOrAddChild(name);
 
     /// <summary>Records a remark for the user about the line of <paramref name="place"/>.</summary>
@@ -73,8 +77,16 @@ internal sealed class PcsDraft
     /// Returns the locations that were added for a resource, including deleted ones. Locations with a pattern are
     /// listed under the empty name.
     /// </summary>
-    public List<XElement> LocationsOf(string resource) =>
-        _locationsByResource.TryGetValue(resource, out var known) ? known : _locationsByResource[resource] = [];
+    public List<XElement> LocationsOf(string resource)
+    {
+        if (!_locationsByResource.TryGetValue(resource, out var locations))
+        {
+            locations = [];
+            _locationsByResource[resource] = locations;
+        }
+
+        return locations;
+    }
 
     /// <summary>Adds a constraint. If it has no id, one is built from its kind and its main attributes.</summary>
     public XElement AddConstraint(XElement constraint)
@@ -86,6 +98,7 @@ internal sealed class PcsDraft
             "rsc_order" => ["first", "then", "kind"],
             _ => ["ticket", "rsc", "rsc-role"],
         };
+        // A missing attribute is left out of the id, except that an order without a kind counts as mandatory.
         var values =
             idAttributes.Select(part => constraint.Attribute(part)?.Value ?? (part == "kind" ? "mandatory" : null));
         var idPrefix = string.Join('-', values.OfType<string>().Prepend(constraint.Name.LocalName["rsc_".Length..]));
@@ -109,6 +122,7 @@ internal sealed class PcsDraft
     public CibText Finish(CorosyncFile? corosync)
     {
         var remotes = AssumedNodes.RemotesIn(_configuration);
+        // A text that lists no nodes only extends an existing cluster, whose nodes must then be inferred.
         var isPartial = Setup.Nodes.Count == 0;
         if (isPartial) _remarks.AddRange(AssumedNodes.AddTo(_configuration, corosync));
         foreach (var node in Section("nodes").Elements().Where(each => remotes.Contains(each.AttributeText("uname"))))
@@ -116,6 +130,7 @@ internal sealed class PcsDraft
         CrmLinker.AddIds(_configuration);
         return new CibText(_configuration, _remarks)
         {
+            // Only members belong into corosync.conf. They are the nodes without a type.
             Corosync =
                 Setup.BuildCorosyncFile(Section("nodes").Elements().Where(each => each.AttributeText("type") == "")),
             Sbd = Setup.Sbd,

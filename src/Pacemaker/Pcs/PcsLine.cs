@@ -40,20 +40,25 @@ internal sealed partial class PcsLine
         var ancestors = new Stack<PcsLine>();
         foreach (var line in PcsWrapping.Join(text, reportAssumption).Select(each => new PcsLine(each)))
         {
-            // The output of 'pcs resource config' has no heading.
             var isResource = line.Label is "Group" or "Clone" or "Master" or "Bundle"
                 || (line.Label == "Resource" && line.Rest.Text.Contains("(class=", StringComparison.Ordinal));
-            if (isHeading(line)) BeginSection(line);
-            else
+            if (isHeading(line))
             {
-                if (ancestors.Count == 0
-                    || (isResource && sections[^1].Label is not ("Resources" or "Stonith Devices")))
-                    BeginSection(new PcsLine(line.Whole.WithText("Resources:")));
-                while (ancestors.Count > 1 && ancestors.Peek().Whole.Column >= line.Whole.Column) ancestors.Pop();
-                if (ancestors.Count > MaxDepth) throw line.Whole.Fault($"lines may be nested {MaxDepth} deep");
-                ancestors.Peek().Children.Add(line);
-                ancestors.Push(line);
+                BeginSection(line);
+                continue;
             }
+
+            // The output of 'pcs resource config' has no heading. Invent one if the text begins without a heading, or
+            // if a resource appears in a section that cannot hold it.
+            var needsHeading = ancestors.Count == 0
+                || (isResource && sections[^1].Label is not ("Resources" or "Stonith Devices"));
+            if (needsHeading) BeginSection(new PcsLine(line.Whole.WithText("Resources:")));
+
+            // The parent is the most recent line that is indented less, or else the heading.
+            while (ancestors.Count > 1 && ancestors.Peek().Whole.Column >= line.Whole.Column) ancestors.Pop();
+            if (ancestors.Count > MaxDepth) throw line.Whole.Fault($"lines may be nested {MaxDepth} deep");
+            ancestors.Peek().Children.Add(line);
+            ancestors.Push(line);
         }
 
         return sections;
@@ -84,11 +89,13 @@ internal sealed partial class PcsLine
     /// </summary>
     public CibStatement SplitWords()
     {
+        // The first word of a statement is its keyword, for which the label stands in.
         List<CibWord> words = [Whole.WithText(Label)];
         foreach (Match match in WordPattern().Matches(Rest.Text))
         {
             var name = match.Groups["name"];
             var value = match.Groups["value"].Value;
+            // These words only annotate the output, and configure nothing.
             if (value is "expired" or "Options:") continue;
             var start = Rest.Slice(match.Index);
             if (name.Success) words.Add(start.WithText($"{name}={value}"));
@@ -98,7 +105,10 @@ internal sealed partial class PcsLine
         return new CibStatement(words);
     }
 
-    /// <summary>Reads <c>[NAME] PAIR... [(ID)]</c>.</summary>
+    /// <summary>
+    /// Parses the text after the label as <c>[NAME] PAIR... [(ID)]</c>, where a pair is <c>NAME=VALUE</c>. The id is
+    /// returned as a further pair, <c>id=ID</c>.
+    /// </summary>
     /// <param name="hasId">Whether a last word in parentheses is an id, and not the end of a value.</param>
     public (CibWord? Name, List<CibWord> Pairs) ParseNameAndPairs(bool hasId = false)
     {
@@ -162,13 +172,18 @@ internal sealed partial class PcsLine
     [GeneratedRegex(@"(?:^|\s)\((?:id: ?)?([^\s()]+)\)$")]
     private static partial Regex TrailingIdPattern();
 
+    /// <summary>Matches the <c>(id: ID)</c> with which a line of pairs may end.</summary>
     [GeneratedRegex(@" \(id: [^\s()]+\)$")]
     private static partial Regex PairIdPattern();
 
+    /// <summary>Matches a first word that is no pair, because it has no '='.</summary>
     [GeneratedRegex(@"^[^\s=""]+(\s+|$)")]
     private static partial Regex LeadingNamePattern();
 
-    /// <summary>Early versions do not quote a value with blanks, so a value ends where the next pair begins.</summary>
+    /// <summary>
+    /// Matches the next <c>NAME=VALUE</c>, in which either part may be quoted. Early versions of pcs do not quote a
+    /// value with blanks, so a value ends only where the next pair begins, or at the end of the line.
+    /// </summary>
     [GeneratedRegex(
         """
         \G ("(?<name>[^"=]+)" | (?<name>[^\s="]+)) = ("(?<value>.*?)" | '(?<value>.*?)' | (?<value>.*?))

@@ -5,6 +5,12 @@ namespace Ocf.Pacemaker;
 /// <summary>
 /// Applies the commands of <c>pcs resource</c> and <c>pcs stonith</c> that create and change resources to a draft.
 /// </summary>
+/// <remarks>
+/// The command is consumed word by word, so the order of the <c>Take…</c> calls follows its syntax. <c>TakePhrase</c>
+/// consumes its keywords if they come next, with '|' between alternative spellings. A "pair" is a word of the form
+/// <c>NAME=VALUE</c>, and setting a pair with an empty value removes it. The draft is a CIB, in which a single resource
+/// is a <c>primitive</c> element, and <c>master</c> is the older form of a promotable clone.
+/// </remarks>
 internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
 {
     private const string MetaAttributes = "meta_attributes";
@@ -21,6 +27,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
 
     private XElement Resources => draft.Section("resources");
 
+    /// <summary>Applies the command. <paramref name="isDevice"/> is true for <c>pcs stonith</c>.</summary>
     /// <returns>False if the command is not one that this class handles.</returns>
     public bool Apply(bool isDevice)
     {
@@ -82,6 +89,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         }
         catch (CibFault)
         {
+            // A command that fails must leave nothing behind in the draft.
             Delete(primitive);
             throw;
         }
@@ -108,7 +116,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var lacksMonitor = operations.Elements().All(each => each.AttributeText("name") != "monitor");
         if (lacksMonitor) operations.Add(id.Element("op", ("name", "monitor"), ("interval", "60s")));
         if (!usesDefaultOperations) return;
-        // The assumption is reported only for the first resource.
+        // These checks cannot judge the resource, because pcs would add operations to it. The list is still empty for
+        // the first such resource, so the assumption is reported only once.
         if (draft.SkippedChecks.Count == 0)
             draft.AddAssumption(
                 id, ImportImpact.Operation,
@@ -117,6 +126,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         draft.SkippedChecks.Add((id, ShortTimeout.Check.Kind));
         if (!lacksMonitor) return;
         draft.SkippedChecks.Add((id, UnwatchedRole.Check.Kind));
+        // Mark the added monitor as a guess, so that it is not mistaken for one that the command gave.
         operations.Elements().Last().AddAnnotation(CibText.Guess);
     }
 
@@ -129,7 +139,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
             else
                 foreach (var operation in TakeOperations())
                 {
-                    // The operation replaces the first existing one with the same name and role.
+                    // The operation replaces the first existing one with the same name and role. One that has been
+                    // replaced already has no parent.
                     previous.Where(each => each.Parent is not null)
                         .Where(each => HasValue(each, "name", operation.AttributeText("name"))
                             && HasValue(each, "role", operation.AttributeText("role")))
@@ -183,12 +194,19 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var pair = words.Keyword.WithText(setting);
         foreach (var resource in TakeResources(ResourceKinds))
         {
+            if (pair.Value != "")
+            {
+                resource.SetPairsIn(MetaAttributes, pair);
+                continue;
+            }
+
+            // The empty value removes the attribute, also from the containers and members that it may come from.
             var related = resource.AncestorsAndSelf().Concat(resource.Descendants()).Where(each =>
                 each == resource || pair.Name == "is-managed" || Wraps(each, resource) || Wraps(resource, each));
-            if (pair.Value != "") resource.SetPairsIn(MetaAttributes, pair);
-            else related.Elements(MetaAttributes).ToList().ForEach(set => set.SetPairs(pair));
+            related.Elements(MetaAttributes).ToList().ForEach(set => set.SetPairs(pair));
         }
 
+        // Whether the outer element is the clone or bundle directly around the inner one.
         static bool Wraps(XElement outer, XElement inner) => inner.Parent == outer && outer.Name != "group";
     }
 
@@ -197,7 +215,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     {
         draft.Section("constraints").Elements()
             .RemoveReferencesTo(resource.DescendantsAndSelf().Select(each => each.AttributeText("id")));
-        Move(resource, _ => { });
+        Move(resource, insert: _ => { });
     }
 
     /// <summary>
@@ -245,6 +263,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         }
     }
 
+    /// <summary>Moves the named members out of a group, or all members if the command names none.</summary>
     private void Ungroup()
     {
         var group = TakeResource("group");
@@ -254,11 +273,13 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         foreach (var member in named is [] ? [.. group.Elements("primitive")] : named) Move(member, Resources.Add);
     }
 
+    /// <summary>Reads the options of a clone, and returns its element, which is not in the draft yet.</summary>
     private XElement TakeClone(CibWord kind, CibWord? id)
     {
         var clone = kind.Element(kind.Is("master") ? "master" : "clone", ("id", id?.Text));
-        do clone.SetPairsIn(MetaAttributes, words.TakePairs());
-        while (words.TakePhrase("meta"));
+        // The options may follow directly, or after the word 'meta'.
+        clone.SetPairsIn(MetaAttributes, words.TakePairs());
+        while (words.TakePhrase("meta")) clone.SetPairsIn(MetaAttributes, words.TakePairs());
         if (kind.Is("promotable")) clone.SetPairsIn(MetaAttributes, kind.WithText("promotable=true"));
         return clone;
     }
@@ -311,6 +332,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         .Where(each => each.AttributeText("id") == $"cli-ban-{id}-on-{node?.Text ?? each.AttributeText("node")}")
         .Remove();
 
+    /// <summary>Consumes the next word if it is neither a pair nor a keyword. Returns null otherwise.</summary>
     private CibWord? TakeId() => words.TakeIf(word => !word.IsPair && !word.Is(Keywords));
 
     private List<XElement> TakeOperations()

@@ -1,12 +1,18 @@
 namespace Ocf.Pacemaker;
 
 /// <summary>Applies the pcs commands that add nodes, or configure Corosync, SBD or Booth, to a draft.</summary>
+/// <remarks>
+/// The command is consumed word by word. A "pair" is a word of the form <c>NAME=VALUE</c>. The results go into the
+/// draft's <see cref="PcsSetup"/>, which collects the content of corosync.conf and of the files of SBD and Booth.
+/// </remarks>
 internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDraft draft)
 {
+    /// <summary>The keywords that begin a group of Corosync options in <c>pcs cluster setup</c>.</summary>
     private static readonly string[] Sections = ["transport", "link", "compression", "crypto", "totem", "quorum"];
 
     private readonly PcsSetup _setup = draft.Setup;
 
+    /// <summary>Applies a command. <paramref name="subject"/> is the word after <c>pcs</c>.</summary>
     /// <returns>
     /// False if the command is not one that this class handles. No word has been consumed in that case.
     /// </returns>
@@ -33,6 +39,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
             subject == expectedSubject && words.TakePhrase(phrase);
     }
 
+    /// <summary>Applies <c>pcs cluster setup</c>: the cluster's name, its nodes, and the Corosync options.</summary>
     /// <param name="nameOption">The cluster's name if it was given with <c>--name</c>, as in pcs 0.9.</param>
     private void SetUpCluster(CibWord? nameOption)
     {
@@ -54,6 +61,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         {
             var names = node.Text.Split(',');
             var addresses = words.TakeAll(word => word is { IsPair: true, Name: "addr" });
+            // Without addr=..., the names themselves serve as the addresses, one for each ring.
             _setup.Nodes[names[0]] = addresses is [] ? [.. names] : addresses.ConvertAll(each => each.Value);
             draft.GetOrAddNode(node.WithText(names[0]));
         }
@@ -65,6 +73,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         {
             if (words.TakeKeyword("knet", "udp", "udpu") is { } kind)
                 _setup.Set("totem", kind.WithText($"transport={kind.Text}"));
+            // Each group of options belongs to a section of corosync.conf, where its keys may have a prefix.
             var (corosyncSection, prefix) = section.Text switch
             {
                 "quorum" => ("quorum", ""),
@@ -77,6 +86,7 @@ internal sealed class PcsSetupCommands(CibStatement words, PcsFlags flags, PcsDr
         }
     }
 
+    /// <summary>Adds a remote node, which Pacemaker defines by a resource with the agent <c>remote</c>.</summary>
     private void AddRemote(CibWord name)
     {
         var address = words.TakeIf(word => !word.IsPair && !word.Is("op", "meta")) ?? name;

@@ -8,6 +8,11 @@ namespace Ocf.Pacemaker;
 /// indented by two. pcs quotes any value with a blank or '=', so only inside quotes can it be unclear whether a break
 /// replaced a blank.
 /// </summary>
+/// <remarks>
+/// A "part" is a physical line of the text, and a logical line consists of one or more parts. The text is processed in
+/// two passes. The first groups the parts into logical lines, mainly by their indentation. The second joins the parts
+/// of each line, and decides for every break whether pcs dropped a blank there.
+/// </remarks>
 internal static partial class PcsWrapping
 {
     private const int MaxLength = 64 << 10;
@@ -33,6 +38,7 @@ internal static partial class PcsWrapping
             var word = new CibWord(line.Trim(), index + 1, column, UnquotedLength: int.MaxValue);
             var isContinuation = lines is [.., [var first, ..]] && IsIndentedAsContinuation(word, first, indents);
             if (!isContinuation && IgnoredLinePattern().IsMatch(word.Text)) continue;
+            // Older releases wrap before or inside an id in parentheses, without indenting the continuation.
             var continuesParentheses = !isContinuation && lines is [.., var last]
                 && (word.Text[0] == '(' || IsUnfinished(last));
             if (isContinuation || continuesParentheses)
@@ -62,6 +68,7 @@ internal static partial class PcsWrapping
     private static bool IsIndentedAsContinuation(CibWord part, CibWord first, Stack<int> indents)
     {
         if (part.Text == "" || part.Column != first.Column + ContinuationIndent) return false;
+        // The top of the stack is the column of that line itself, and the next entry is the column of its parent.
         return indents.Count > 1 && indents.ElementAt(1) == first.Column - ChildIndent;
     }
 
@@ -70,10 +77,13 @@ internal static partial class PcsWrapping
     /// <summary>
     /// Whether the line ends inside an id. Older releases wrap before and inside an id, without extra indentation.
     /// </summary>
-    private static bool IsUnfinished(List<CibWord> parts) =>
-        parts.FindLast(part => part.Text.AsSpan().ContainsAny('(', ')')) is { } last
-            && UnclosedIdPattern().IsMatch(last.Text)
-        && parts.Count < MaxUnfinishedParts;
+    private static bool IsUnfinished(List<CibWord> parts)
+    {
+        var lastWithParenthesis = parts.FindLast(part => part.Text.AsSpan().ContainsAny('(', ')'));
+        return lastWithParenthesis is not null
+            && UnclosedIdPattern().IsMatch(lastWithParenthesis.Text)
+            && parts.Count < MaxUnfinishedParts;
+    }
 
     private static CibWord Validate(CibWord line)
     {
@@ -83,15 +93,17 @@ internal static partial class PcsWrapping
         return line;
     }
 
+    /// <summary>Joins the parts of one logical line. <paramref name="width"/> is the terminal's width.</summary>
     private static CibWord Join(List<CibWord> parts, int width, Action<CibWord, string> reportAssumption)
     {
         var whole = parts[0];
         foreach (var (before, continuation) in parts.Zip(parts.Skip(1)))
         {
+            // The break is inside a quoted value if the text so far has opened a quote and not closed it.
             var isQuoted = whole.Text.Count('"') % 2 == 1 && whole.Text.Contains("=\"", StringComparison.Ordinal);
-            var needsBlank =
-                isQuoted ? BreakReplacedBlankInValue(parts, before, continuation, width,
-                    reportAssumption) : BreakReplacedBlank(whole.Text, continuation.Text);
+            var needsBlank = isQuoted
+                ? BreakReplacedBlankInValue(parts, before, continuation, width, reportAssumption)
+                : BreakReplacedBlank(whole.Text, continuation.Text);
             whole = Validate(whole.WithText(whole.Text + (needsBlank ? " " : "") + continuation.Text));
         }
 
@@ -102,8 +114,14 @@ internal static partial class PcsWrapping
     /// Whether a line break outside quotes replaced a blank. There, a blank occurs only before a pair, an id, a name or
     /// the words of a sentence.
     /// </summary>
-    private static bool BreakReplacedBlank(string before, string continuation) => before[^1] != '-'
-        && (continuation[0] == '(' || PairPattern().IsMatch(continuation) || !EndsInValueOrIdPattern().IsMatch(before));
+    private static bool BreakReplacedBlank(string before, string continuation)
+    {
+        // pcs breaks after a hyphen without dropping anything.
+        if (before[^1] == '-') return false;
+        var beginsIdOrPair = continuation[0] == '(' || PairPattern().IsMatch(continuation);
+        // Any other text after an unquoted value or an id is the rest of that word.
+        return beginsIdOrPair || !EndsInValueOrIdPattern().IsMatch(before);
+    }
 
     /// <summary>
     /// Whether a line break inside a quoted value replaced a blank. If that is uncertain, it reports an assumption or
@@ -112,18 +130,28 @@ internal static partial class PcsWrapping
     private static bool BreakReplacedBlankInValue(
         List<CibWord> parts, CibWord before, CibWord continuation, int width, Action<CibWord, string> reportAssumption)
     {
+        // Whether the break follows a hyphen between two letters, where pcs breaks without dropping a blank.
         var isAtHyphen = BreakAfterHyphenPattern().IsMatch($"{before.Text}\n{continuation.Text}");
-        // The length of the word that results if the break replaced no blank.
-        var joinedWordLength =
-            before.Text.Length - before.Text.LastIndexOf(' ') - 1 + continuation.Text.Split(' ')[0].Length;
-        // pcs breaks inside a word only at the end of a full line, and only if the word fits on no line.
-        var mayBeInsideWord = EndColumn(before) >= width && joinedWordLength > width - continuation.Column + 1;
+
+        // pcs breaks inside a word only at the end of a full line, and only if the word fits on no line. That word
+        // would be the last one before the break, joined with the first one after it.
+        var lastWordLength = before.Text.Length - before.Text.LastIndexOf(' ') - 1;
+        var joinedWordLength = lastWordLength + continuation.Text.Split(' ')[0].Length;
+        var continuationWidth = width - continuation.Column + 1;
+        var mayBeInsideWord = EndColumn(before) >= width && joinedWordLength > continuationWidth;
+
+        // If nothing else explains the break, it replaced a blank.
         if (!isAtHyphen && !mayBeInsideWord && before.Text[^1] != '-') return true;
-        // A word that ends in a hyphen is rare, and so is a blank in the very last column of a value that has no other.
+
+        // Both readings are possible. "No blank" is much likelier at a hyphen between letters, because few words end in
+        // a hyphen. It is also likelier in a value without any other blank, whose only blank would have to fall exactly
+        // on the break. In the remaining case, refuse to guess.
         var value = string.Concat(parts.Select(part => part.Text)).Split('"', 2)[1];
         if (!isAtHyphen && value.Contains(' '))
             throw continuation.Fault($"pcs has wrapped this value, and may have dropped a blank here; {Remedy}");
-        // pcs quotes a value only if it has a blank or '='. Here neither is visible, so the only break was the blank.
+
+        // But pcs quotes a value only if it has a blank or '='. If neither is visible and there is only this one break,
+        // then the break was the blank.
         if (!value.AsSpan().ContainsAny(' ', '=') && parts.Count == 2) return true;
         reportAssumption(
             continuation, $"pcs has wrapped this value, which is assumed to have no blank here; to be sure, {Remedy}");
@@ -134,12 +162,17 @@ internal static partial class PcsWrapping
     [GeneratedRegex(@"^($|#|(sudo )?pcs |No \w+ (set|defined)$|(Deprecation )?Warning: )")]
     private static partial Regex IgnoredLinePattern();
 
+    /// <summary>Matches <c>(id:</c> or <c>(class=</c> whose closing parenthesis is missing.</summary>
     [GeneratedRegex(@"\((id:|class=)[^()]*$")]
     private static partial Regex UnclosedIdPattern();
 
+    /// <summary>Matches text that begins with <c>NAME=</c>.</summary>
     [GeneratedRegex(@"^[\w.#-]+=")]
     private static partial Regex PairPattern();
 
+    /// <summary>
+    /// Matches a line that ends in an unquoted value, or is <c>LABEL: WORD</c>. A description is prose, and is neither.
+    /// </summary>
     [GeneratedRegex(@"^(?!Description:)(.*=[^\s""]*|[\w -]+: \S+)$")]
     private static partial Regex EndsInValueOrIdPattern();
 

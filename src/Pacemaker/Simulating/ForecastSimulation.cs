@@ -12,6 +12,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class ForecastSimulation
 {
+    /// <summary>Runs the forecast to its end, and returns the steps that the cluster would take.</summary>
     public static Schedule Run(this Forecast forecast, bool? hasQuorum = null)
     {
         var steps = new ForecastSteps(forecast.Initial);
@@ -28,6 +29,7 @@ internal static class ForecastSimulation
         if (!now.Members.Contains(node)) return;
         var reply = new AgentReply(Id: 0, AgentOutcome.Exited, exitCode, Reason: "");
         var status = now.Table[node, resource];
+        // StatusAfter recognizes a probe by the fact that the resource is not known to run.
         if (isProbe) status = status with { State = ResourceState.Unknown };
         now.Table.Set(node, resource, StatusAfter(now.Configuration, resource, status, action, reply));
     }
@@ -35,6 +37,11 @@ internal static class ForecastSimulation
     /// <summary>
     /// Returns the status that an executor would report after this result. A failed monitor counts at once.
     /// </summary>
+    /// <remarks>
+    /// The cases are tried in this order: a success, a probe that finds the resource stopped or failed, a failure that
+    /// <c>on-fail</c> ignores, and a failure that counts. A monitor that finds the wrong role is a failure. A ban says
+    /// where the resource must not be started again: on this node, or on any.
+    /// </remarks>
     internal static ResourceStatus StatusAfter(
         ClusterConfiguration configuration, int index, ResourceStatus status, AgentAction action, AgentReply reply)
     {
@@ -46,6 +53,7 @@ internal static class ForecastSimulation
         var role = isPromoted ? ResourceState.Promoted : ResourceState.Started;
         if (isFoundRunning)
         {
+            // The role is wrong only if the resource was known to run in the other one, and must not change by itself.
             var isRoleAcceptable =
                 !status.State.IsRunning() || status.State == role || MonitorResultHandler.AcceptsAnyRole(resource);
             if (isRoleAcceptable) return status with { State = role };
@@ -68,6 +76,8 @@ internal static class ForecastSimulation
         if (onFail == OnFail.Ignore && action == AgentAction.Start)
             return PlanSimulator.GetStatusAfterSuccess(status, action);
         var isFatal = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
+        // A failed promotion always bans the resource from this node. A fatal start does so unless its exit code has
+        // implied a ban already.
         if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
         var state = (action, onFail, status.State) switch
         {
@@ -75,16 +85,20 @@ internal static class ForecastSimulation
             (AgentAction.Monitor, OnFail.Demote, ResourceState.Promoted) => ResourceState.Promoted,
             _ => ResourceState.Failed,
         };
+        // Demands is the most severe recovery that the failures require beyond a restart. The responses are ordered by
+        // severity.
+        var isMoreSevere = onFail > status.Demands && onFail != OnFail.Restart;
         return WithStateAndBan(state) with
         {
             FailCount = status.FailCount + 1,
-            Demands = onFail > status.Demands && onFail != OnFail.Restart ? onFail : status.Demands,
+            Demands = isMoreSevere ? onFail : status.Demands,
         };
 
         // Returns the status in the new state, with the stronger of its earlier ban and the new one.
         ResourceStatus WithStateAndBan(ResourceState next) => status with
         {
             State = next, Ban = ban > status.Ban ? ban : status.Ban,
+            // An instance that may have failed in the promoted role still needs a demotion, unless that is what failed.
             IsFailedPrimary = next == ResourceState.Failed && action != AgentAction.Demote
                 && (isPromoted || action == AgentAction.Promote || status.State.MayBePromoted()),
         };

@@ -12,15 +12,26 @@ namespace Ocf.Pacemaker;
 /// Records the steps of a <see cref="Forecast"/> as a <see cref="Schedule"/>, with the notifications that
 /// <see cref="CloneNotificationRounds"/> would add, and the monitors that the nodes would begin.
 /// </summary>
+/// <remarks>
+/// A step is identified by its index in the list, and names the steps that it waits for. Resources are "related" if
+/// groups or constraints connect them. Their steps form one chain, in which each batch waits for the one before.
+/// </remarks>
+/// <param name="initial">The state of the cluster before the first step.</param>
 internal sealed class ForecastSteps(Situation initial) : IForecastLog
 {
     private readonly ClusterConfiguration _configuration = initial.Configuration;
+
+    // By resource index: the lowest index among the resources that it is related to, which identifies that set.
     private readonly int[] _related = SchedulerModel.GetOrCreate(initial.Configuration).ComponentByResource;
     private readonly List<ListedStep> _steps = [];
 
     // For each set of related resources, under its lowest resource index: the steps that its next steps must wait for.
     private readonly int[][] _lastSteps = [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
+
+    // The scores of the first placement. Null until the forecast has placed the resources.
     private IReadOnlyList<PlacementScore>? _scores;
+
+    // The nodes that were off from the start, or whose loss has been announced to the clones.
     private NodeSet _knownGone = initial.KnownOff;
 
     public void OnPlacing(in Situation situation) =>
@@ -29,6 +40,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     public void OnFenced(NodeSet nodes, Func<NodeId, string> reason)
     {
         var fences = nodes.Select(node => Add("off", resource: null, node, reason(node), after: []));
+        // All further steps wait for the fencing.
         for (var i = 0; i < _lastSteps.Length; i++) _lastSteps[i] = [.. _lastSteps[i], .. fences];
     }
 
@@ -44,7 +56,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     public void OnNodesLost(in Situation situation, NodeSet notKnownOff)
     {
         var gone = _configuration.AllNodes - situation.Members - notKnownOff;
-        if (_knownGone.Contains(gone)) return;
+        var hasNewLoss = !_knownGone.Contains(gone);
+        if (!hasNewLoss) return;
         _knownGone |= gone;
         for (var i = 0; i < _related.Length; i++) Notify(i, situation.Table.RunningOn(i), "a node is gone");
     }
@@ -55,6 +68,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     /// <summary>Records the actions of one plan, which the coordinator issues together.</summary>
     public void Add(Situation situation, Plan plan)
     {
+        // Expect calls no agent, and monitors are recorded with the starts. The other actions on one resource form a
+        // round. The instances of a clone are notified before the round, and those that then run are notified after it.
         var actions = plan.Actions.FindAll(each => each.Action is not (AgentAction.Expect or AgentAction.Monitor));
         var rounds = actions.ToLookup(each => each.Resource);
         foreach (var round in rounds)
@@ -94,7 +109,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             var failed = initial.Table.In(resource.Index, ResourceState.Failed).Select(_configuration.NameOf);
             var before = GetPlacements(resource, initial).ToList();
             var after = GetPlacements(resource, end).ToList();
-            // An instance that stays on its node is matched first. The others move, start or stop.
+            // An instance that stays on its node is matched by that node. Each other instance moves to the next node
+            // that has newly got the resource, or else ends up stopped.
             var arrivals = new Queue<PlacedResource>(
                 after.Where(each => each.Nodes.Count > 0 && !before.Exists(other => ShareNode(each, other))));
             foreach (var old in before)
@@ -111,7 +127,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         static bool ShareNode(PlacedResource first, PlacedResource other) => first.Nodes.Intersect(other.Nodes).Any();
     }
 
-    /// <summary>Returns the placement of each instance of a resource in the situation <paramref name="end"/>.</summary>
+    /// <summary>Returns the placement of each instance of a resource in a situation, initial or final.</summary>
     private IEnumerable<PlacedResource> GetPlacements(Resource resource, Situation end)
     {
         // The resources of a lost node may still be running until the node is fenced.
@@ -121,7 +137,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         var activeLostNodes = before & (unfenced - end.Members);
         var active = activeMembers | activeLostNodes;
         if (resource.CloneOptions is not { } clone) return [CreatePlacement(resource.Id, cloneId: null, active)];
-        // An instance that stays keeps its number.
+        // Number the instances: those that ran before keep their numbers, and their slot is empty if they have stopped.
+        // Pad the list with empty slots up to the clone's size, and give each newly active node the first empty one.
         var nodesByInstance = before.Select(node => NodeSet.Of(node) & active).ToList();
         while (nodesByInstance.Count < Math.Max(clone.Max, active.Count)) nodesByInstance.Add(NodeSet.Empty);
         foreach (var node in active - before)
@@ -131,6 +148,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
 
         PlacedResource CreatePlacement(string name, string? cloneId, NodeSet nodes)
         {
+            // For an instance on a lost node, only the initial table knows the role.
             var table = end.Members.Overlaps(nodes) ? end.Table : initial.Table;
             Role role;
             if (nodes.IsEmpty) role = Role.Stopped;
@@ -140,6 +158,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         }
     }
 
+    /// <summary>Records a notification on these nodes, if the resource is a clone that asks for them.</summary>
     private void Notify(int resource, NodeSet nodes, string reason)
     {
         if (_configuration.Resources[resource].CloneOptions is { Notifies: true })

@@ -40,11 +40,14 @@ internal static class AssumedNodes
         var nodes = configuration.GetOrAddChild("nodes").Elements();
         var corosyncNames =
             corosync?.Nodes.Select(each => each["name"] ?? each["ring0_addr"]).OfType<string>().ToList();
+        // Use the names from corosync.conf if it lists nodes, and otherwise all hosts that the text mentions.
         IEnumerable<string> names =
             corosyncNames is [_, ..] ? corosyncNames : configuration.Descendants().SelectMany(GetHostNames);
         foreach (var name in names.Except([.. RemotesIn(configuration), ""]).ToList())
             GetOrAddNode(configuration, start.WithText(name));
         if (corosyncNames is [_, ..]) return [];
+
+        // The nodes are a guess. Invent more of them if a clone-max asks for more instances than there are nodes.
         var cloneLimits = configuration.Descendants("nvpair").Where(ImpliesNodeCount).ToList();
         var minNodeCount = cloneLimits.Select(CountOf).Append(2).Max();
         for (var number = 1; nodes.Count() < minNodeCount; number++)
@@ -87,9 +90,11 @@ internal static class AssumedNodes
     /// <summary>Whether the pair is a small <c>clone-max</c> of a clone that needs a node for each instance.</summary>
     private static bool ImpliesNodeCount(XElement pair) =>
         pair.AttributeText("name") == "clone-max"
-        && pair.Parent?.Elements().Any(IsUnique) != true
+        && !BelongsToUniqueClone(pair)
         && CountOf(pair) is > 0 and <= MaxAssumedNodes;
 
+    /// <summary>Whether the pair's set also says <c>globally-unique</c>, so that instances may share a node.</summary>
+    private static bool BelongsToUniqueClone(XElement pair) => pair.Parent is { } set && set.Elements().Any(IsUnique);
     private static int CountOf(XElement pair) => CibValue.ParseCount(pair.AttributeText("value")) ?? 0;
 
     private static bool IsUnique(XElement pair) =>
