@@ -33,13 +33,13 @@ public sealed class Cluster : ICluster, INodeLink
     public ClusterPreview Preview => field ??= new ClusterPreview(this);
 
     /// <summary>The replicated state.</summary>
-    public ClusterState State => field ??= new ClusterState(this, ElectionLines);
+    public ClusterState State => field ??= new ClusterState(this, HoldConnections);
 
     /// <summary>The cluster file, and changes of it.</summary>
     public ConfigurationClient Configuration => field ??= new ConfigurationClient(this);
 
     /// <summary>Locks, each with one holder that writes or several that read.</summary>
-    public ClusterLocks Locks => field ??= new ClusterLocks(this, ElectionLines);
+    public ClusterLocks Locks => field ??= new ClusterLocks(this, HoldConnections);
 
     /// <summary>Transactions over several databases or other stores.</summary>
     public ClusterTransactions Transactions => field ??= new ClusterTransactions(State);
@@ -67,13 +67,13 @@ public sealed class Cluster : ICluster, INodeLink
         field ?? LazyInitializer.EnsureInitialized(ref field, () => new(Options, Codec, Dial));
 
     /// <summary>The connections that locks and elections share.</summary>
-    internal HoldConnectionPool ElectionLines => LazyInitializer.EnsureInitialized(ref field, () => new(this));
+    internal HoldConnectionPool HoldConnections => LazyInitializer.EnsureInitialized(ref field, () => new(this));
 
     /// <summary>Makes the requests of all elections that have a lease.</summary>
     private LeaseStateClient Leases => LazyInitializer.EnsureInitialized(ref field, () => new(this, State));
 
     /// <summary>The connections that process groups share.</summary>
-    private GroupConnectionPool GroupLines =>
+    private GroupConnectionPool GroupConnections =>
         LazyInitializer.EnsureInitialized(ref field, () => new GroupConnectionPool(this));
 
     /// <inheritdoc cref="NumberedMembership.WatchAsync"/>
@@ -104,7 +104,7 @@ public sealed class Cluster : ICluster, INodeLink
     /// <param name="text">What others can read about the leader under <c>elections/NAME</c>.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public Task<Hold> LeadAsync(string election, string text = "", CancellationToken cancellation = default) =>
-        Hold.AcquireAsync(ElectionLines, new HoldEntry($"elections/{election}", text, IsExclusive: true), cancellation);
+        Hold.AcquireAsync(HoldConnections, new HoldEntry($"elections/{election}", text, IsExclusive: true), cancellation);
 
     /// <summary>
     /// Takes part in an election, and leads for as long as this client renews a lease, which it does in the background.
@@ -117,7 +117,7 @@ public sealed class Cluster : ICluster, INodeLink
     /// <param name="cancellation">Ends the wait.</param>
     public Task<Hold> LeadAsync(
         string election, TimeSpan lease, string text = "", CancellationToken cancellation = default) =>
-        new LeasedElection(ElectionLines, Leases, election, lease).AcquireAsync(text, cancellation);
+        new LeasedElection(HoldConnections, Leases, election, lease).AcquireAsync(text, cancellation);
 
     /// <summary>
     /// Joins a process group, through which clients on all nodes find each other and exchange messages. The client is a
@@ -138,11 +138,11 @@ public sealed class Cluster : ICluster, INodeLink
 
     /// <summary>Joins a group that has rules, or whose members share a state.</summary>
     public Task<Group> JoinAsync(string group, GroupOptions options, CancellationToken cancellation = default) =>
-        Group.OpenAsync(this, GroupLines, group, options, cancellation);
+        Group.OpenAsync(this, GroupConnections, group, options, cancellation);
 
     /// <summary>Receives a group's events without joining it. The members do not see the listener.</summary>
     public Task<Group> ListenAsync(string group, CancellationToken cancellation = default) =>
-        Group.OpenAsync(this, GroupLines, group, options: null, cancellation);
+        Group.OpenAsync(this, GroupConnections, group, options: null, cancellation);
 
     /// <summary>Joins a barrier (paper 4.3.5). The first party to join creates it.</summary>
     /// <param name="barrier">Its name, at most 128 bytes.</param>

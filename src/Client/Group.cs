@@ -353,7 +353,7 @@ public sealed class Group : IGroup
                     else if (!_isSendOnly) _inbox.Add(groupEvent);
                 }
 
-                if (_inbox.IsFull) await WaitForReaderAsync().ConfigureAwait(false);
+                if (_inbox.IsFull) await WaitForInboxRoomAsync().ConfigureAwait(false);
                 _stateTransferMonitor?.EnforceLimits();
                 // Write the handler's batch as soon as no further answer is buffered.
                 if (_handler is not null && !_membership.HasAnswer) _sender.Flush();
@@ -375,7 +375,7 @@ public sealed class Group : IGroup
     }
 
     /// <summary>Waits until the full inbox has room again, or has overflowed and dropped its events.</summary>
-    private async ValueTask WaitForReaderAsync()
+    private async ValueTask WaitForInboxRoomAsync()
     {
         await _inbox.WaitForRoomAsync(_sender, _disposal.Token).ConfigureAwait(false);
         // Leave, because new members would ask this one for a state that is now incomplete.

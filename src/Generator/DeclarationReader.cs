@@ -51,7 +51,7 @@ internal sealed class DeclarationReader
         }
 
         // A recursive type would let untrusted input choose the depth of the decoder's recursion.
-        if (Contains(_type, _type, new HashSet<ISymbol>(SymbolEqualityComparer.Default)))
+        if (HasFieldOfType(_type, _type, new HashSet<ISymbol>(SymbolEqualityComparer.Default)))
             ReportFault(_type, "contains itself; bytes from outside must decide no depth");
         var wireArguments = AttributesOf(_type, "WireAttribute").First().ConstructorArguments;
         return new Declaration(
@@ -64,10 +64,10 @@ internal sealed class DeclarationReader
             _type.AllInterfaces.Any(each => each.Name == "IWireChecked"),
             fields,
             retired,
-            [.. ReleasedLevels()]);
+            [.. ReadReleasedLevels()]);
     }
 
-    private IEnumerable<int> ReleasedLevels() =>
+    private IEnumerable<int> ReadReleasedLevels() =>
         from attribute in AttributesOf(_type, "ReleasedAtAttribute")
         from levels in attribute.ConstructorArguments
         from level in levels.Values
@@ -120,8 +120,8 @@ internal sealed class DeclarationReader
         var bounds = AttributesOf(parameter, "MaxAttribute").FirstOrDefault()?.ConstructorArguments;
         long? max = bounds is { } arguments ? (long?)arguments[0].Value : null;
         var isFixed = AttributesOf(parameter, "Fixed64Attribute").Any();
-        var (count, type) = Unwrap(parameter.Type);
-        if (count == Count.List && max is null)
+        var (cardinality, type) = Unwrap(parameter.Type);
+        if (cardinality == Count.List && max is null)
         {
             ReportFault(parameter, "is a list: say how many elements it may have, [Max(n)]");
             return null;
@@ -129,17 +129,17 @@ internal sealed class DeclarationReader
 
         // On a list, the first argument of [Max] limits the number of elements, and the second each element.
         var valueMax = max;
-        if (count == Count.List) valueMax = bounds is [_, { Value: long elementMax }] ? elementMax : null;
+        if (cardinality == Count.List) valueMax = bounds is [_, { Value: long elementMax }] ? elementMax : null;
         // The form is how a value of this type is encoded. If the type has none, the fault says why.
         var (form, fault) = FormReader.GetForm(type, valueMax, isFixed);
-        if (form is null || (isFixed && count != Count.One))
+        if (form is null || (isFixed && cardinality != Count.One))
         {
             ReportFault(parameter, form is null ? fault : "is more than one value, and cannot be [Fixed64]");
             return null;
         }
 
         return new Field(
-            parameter.Name, number, ReadSinceLevel(parameter), count, form, max ?? 0, ReadDefault(parameter, form));
+            parameter.Name, number, ReadSinceLevel(parameter), cardinality, form, max ?? 0, ReadDefault(parameter, form));
     }
 
     /// <summary>
@@ -175,7 +175,7 @@ internal sealed class DeclarationReader
     }
 
     /// <summary>Whether a record has a field of the type <paramref name="target"/>, at any depth.</summary>
-    private static bool Contains(INamedTypeSymbol type, INamedTypeSymbol target, ISet<ISymbol> visited)
+    private static bool HasFieldOfType(INamedTypeSymbol type, INamedTypeSymbol target, ISet<ISymbol> visited)
     {
         // Taking only public constructors leaves out the record's copy constructor, whose parameter is the type itself.
         var constructors = type.InstanceConstructors.Where(each => each.DeclaredAccessibility == Accessibility.Public);
@@ -183,7 +183,7 @@ internal sealed class DeclarationReader
         {
             if (Unwrap(parameter.Type).Type is not INamedTypeSymbol { IsRecord: true } inner) continue;
             if (SymbolEqualityComparer.Default.Equals(target, inner)) return true;
-            if (visited.Add(inner) && Contains(inner, target, visited)) return true;
+            if (visited.Add(inner) && HasFieldOfType(inner, target, visited)) return true;
         }
 
         return false;

@@ -13,7 +13,7 @@ namespace Ocf.Generator;
 /// </remarks>
 internal static class DecoderGenerator
 {
-    public static void Add(Code code, Declaration type)
+    public static void AddDecodeMethod(Code code, Declaration type)
     {
         code.Line($"public static {type.Name} Decode(ref global::Ocf.Kernel.WireReader reader)").Line("{");
         foreach (var field in type.Fields) AddLocal(code, field);
@@ -29,7 +29,7 @@ internal static class DecoderGenerator
             if (field.Cardinality == Count.One && field.Form.IsRequired)
                 code.Line($"if ({field.LocalName} is null) reader.Fail();");
         code.Line("if (reader.Failed) return default!;");
-        code.Line($"var made = new {type.Name}({string.Join(", ", type.Fields.Select(ArgumentOf))});");
+        code.Line($"var made = new {type.Name}({string.Join(", ", type.Fields.Select(GetConstructorArgument))});");
         if (type.HasWellFormedCheck) code.Line("if (!made.IsWellFormed()) reader.Fail();");
         code.Line("return made;").Line("}");
     }
@@ -76,7 +76,7 @@ internal static class DecoderGenerator
         code.Line("break;").Line("}");
     }
 
-    private static string ArgumentOf(Field field) => (field.Cardinality, field.Form) switch
+    private static string GetConstructorArgument(Field field) => (field.Cardinality, field.Form) switch
     {
         (Count.List, _) => $"{field.LocalName} ?? []",
         (Count.One, { StartsAsNull: true, IsRequired: false }) => $"{field.LocalName}Whole",

@@ -24,7 +24,7 @@ internal static class TypeSource
 
         EncoderGenerator.Add(code, type);
         code.Line();
-        DecoderGenerator.Add(code, type);
+        DecoderGenerator.AddDecodeMethod(code, type);
         EqualityGenerator.Add(code, type);
         OverloadSource.Add(code, type);
         return code.Line("}").ToString();

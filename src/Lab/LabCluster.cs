@@ -21,7 +21,7 @@ internal sealed class LabCluster : IDisposable
 
     private readonly ChildRunner _children = new(adoptsOrphans: true);
     private readonly CancellationTokenSource _shutdown = new();
-    private readonly LabSwitchServer _switch;
+    private readonly LabSwitchServer _switchServer;
     private readonly string _folder;
     private readonly Action<NodeId?, Happening> _report;
 
@@ -57,7 +57,7 @@ internal sealed class LabCluster : IDisposable
         Recovery = new LabRecovery(this, shell, folder);
         Clients = new LabClients(this);
         Switches = new LabSwitches(this, scenario);
-        _switch = new LabSwitchServer(Agents.SwitchSocket, Switches.HandleAsync);
+        _switchServer = new LabSwitchServer(Agents.SwitchSocket, Switches.HandleAsync);
         var keyFile = Path.Combine(folder, "key");
         ClusterKey.Create(keyFile);
         Witnesses = new LabWitnesses(shell, Nodes, folder, ClusterKey.Load(keyFile, LabClusterFile.NameOf(Cluster)));
@@ -130,7 +130,7 @@ internal sealed class LabCluster : IDisposable
     /// <summary>Reports an event of the run, about a node or, if that is null, about the cluster.</summary>
     public void Report(NodeId? node, Happening labEvent)
     {
-        Rest.Disturb();
+        Rest.RestartRestPeriod();
         _report(node, labEvent);
     }
 
@@ -157,7 +157,7 @@ internal sealed class LabCluster : IDisposable
             // configuration, which ends StopAllResources.
             if (Pacemaker is not null) Pacemaker.Configure();
             else Changes.Apply(Cluster, new ClusterChange());
-            Rest.Disturb();
+            Rest.RestartRestPeriod();
         }
 
         // The scenario's time begins now, after the boot.
@@ -201,7 +201,7 @@ internal sealed class LabCluster : IDisposable
     public void Dispose()
     {
         _shutdown.Cancel();
-        _switch.Dispose();
+        _switchServer.Dispose();
         Clients.Dispose();
         foreach (var node in Nodes) node.PowerOff();
         _children.Dispose();

@@ -53,7 +53,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
         var text = CommandTimelineEntries.FormatCommand(new OperatorCommand(action, node, subject), lab.Cluster);
         var preferred = subjectKind == OperatorSubject.Node ? lab[node] : ChooseContactNode();
         // A node of an earlier release gets the command as a line of JSON.
-        _ = AskAsync(preferred, text, contact => contact.RunningProgram.IsEarlierRelease
+        _ = SendAndReportAsync(preferred, text, contact => contact.RunningProgram.IsEarlierRelease
             ? JsonLineCommands.SendAsync(contact.ControlSocket, order, shutdown)
             : DeclaredCommands.SendAsync(contact.ControlSocket, order, shutdown));
     }
@@ -64,7 +64,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
     public void Command(NodeId node, Message command)
     {
         if (lab[node].DaemonProcessId == 0) return;
-        _ = AskAsync(
+        _ = SendAndReportAsync(
             lab[node], command.GetType().Name,
             contact => JsonLineCommands.SendMessageAsync(contact.ControlSocket, command, shutdown));
     }
@@ -74,7 +74,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken shutdown)
         lab.Nodes.FirstOrDefault(each => lab.Truth.Quorate(each.Id) && !each.IsPaused) ?? lab.Nodes[0];
 
     /// <summary>Sends a request to the preferred node, or another if that is down, and reports the outcome.</summary>
-    private async Task AskAsync(LabNode preferred, string text, Func<LabNode, Task<CommandResult?>> send)
+    private async Task SendAndReportAsync(LabNode preferred, string text, Func<LabNode, Task<CommandResult?>> send)
     {
         var contactNode = preferred;
         if (preferred.DaemonProcessId == 0)

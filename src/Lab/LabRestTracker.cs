@@ -20,13 +20,13 @@ internal sealed class LabRestTracker(LabCluster lab)
     public bool IsSettled => Duration > TimeSpan.FromSeconds(1) + LongestMonitorInterval;
 
     private TimeSpan LongestMonitorInterval => lab.Deployed.Resources
-        .SelectMany(each => each.Watch.Monitors.Select(monitor => monitor.Interval).Append(IntervalOf(each)))
+        .SelectMany(each => each.Watch.Monitors.Select(monitor => monitor.Interval).Append(GetMonitorInterval(each)))
         .DefaultIfEmpty().Max();
 
     /// <summary>
     /// Restarts the rest period, because a step did something that the cluster may not have noticed yet.
     /// </summary>
-    public void Disturb() => _atRestSince = null;
+    public void RestartRestPeriod() => _atRestSince = null;
 
     /// <summary>Updates the state, and returns true if a rest period has just begun or ended.</summary>
     public bool Check()
@@ -50,7 +50,7 @@ internal sealed class LabRestTracker(LabCluster lab)
     /// Returns the interval of a resource's ordinary monitor. For a promotable resource it adds a second, as the export
     /// to Pacemaker does for the monitor of the promoted instance.
     /// </summary>
-    private static TimeSpan IntervalOf(Resources.Resource resource) =>
+    private static TimeSpan GetMonitorInterval(Resources.Resource resource) =>
         resource.Monitor + TimeSpan.FromSeconds(resource.IsPromotable ? 1 : 0);
 
     private bool AreAllIdle(NodeSet up) => up.Where(node => IsIdle(node, up)) == up;

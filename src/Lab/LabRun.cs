@@ -102,7 +102,7 @@ public sealed class LabRun
         foreach (var workload in _clients) workload.Begin();
         loop.Run(IsOver, _lab.Check, Evaluate);
         var values = _meters.Finish();
-        var forLimits = _meters.GetValuesForLimits(values);
+        var valuesForLimits = _meters.GetValuesForLimits(values);
         // A step whose trigger never fired is no error in the simulator, where other seeds may fire it. The lab has
         // only this run, so report the step.
         if (loop.Now >= _scenario.Limit && (_steps.BlockingStep ?? _steps.FirstUnstartedStep) is { } step)
@@ -110,10 +110,10 @@ public sealed class LabRun
         // Cut short means that the run reached its time limit after its last fault.
         var isCutShort = loop.Now >= _scenario.Limit && !_steps.HasActiveSteps && AreClientsDone;
         return new LabResult(
-            _seed, _claims.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, forLimits),
+            _seed, _claims.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, valuesForLimits),
             _invariants.Results(isCutShort), _scenario.Expect.Named, values, _timeline, ListReplacedAgents(), loop.Now)
         {
-            Remarks = _claims.ListRemarks(forLimits, _lab.Truth),
+            Remarks = _claims.ListRemarks(valuesForLimits, _lab.Truth),
         };
     }
 

@@ -226,8 +226,8 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     }
 
     /// <summary>Whether the device has a fault of this kind that has not used up its count of requests.</summary>
-    private bool HasFault(DeviceFaultKind how, (NodeId Node, int Device) target) =>
-        _faults[target.Device].Exists(each => each.Kind == how && each.Remaining != 0);
+    private bool HasFault(DeviceFaultKind kind, (NodeId Node, int Device) target) =>
+        _faults[target.Device].Exists(each => each.Kind == kind && each.Remaining != 0);
 
     // The board is dead if the node has lost its power in some other way than through this device. If the board itself
     // switched the node off, it keeps its own power.

@@ -52,7 +52,7 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
     private readonly AgentActionLog _actionLog = new(actionLogPath);
 
     // The nodes whose daemon was running at the last call of Check.
-    private NodeSet _up;
+    private NodeSet _nodesWithDaemon;
 
     // The nodes that a fence device has cut off without removing their power.
     private NodeSet _withoutStorage;
@@ -301,8 +301,8 @@ internal sealed class LabTruth(LabCluster lab, string actionLogPath, Func<int, b
         foreach (var node in lab.Nodes)
             if (node.DaemonProcessId != 0)
                 up += node.Id;
-        changed |= up != _up;
-        _up = up;
+        changed |= up != _nodesWithDaemon;
+        _nodesWithDaemon = up;
         return changed;
     }
 

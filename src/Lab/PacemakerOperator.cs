@@ -46,8 +46,8 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         switch (request)
         {
             case SetAttribute set:
-                Run(lab[node], BuildCommandLine(set), isDone =>
-                    onDone(isDone ? new AttributeSet(StateOutcome.Done) : null));
+                Run(lab[node], BuildCommandLine(set), hasSucceeded =>
+                    onDone(hasSucceeded ? new AttributeSet(StateOutcome.Done) : null));
                 break;
             case StopCluster:
                 var nodesToStop = lab.Truth.ViewOf(node)?.Nodes ?? (NodeSet.Empty + node);
@@ -134,9 +134,9 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         shell.Start(contactNode.CommandToRunInside(commandLine), result => lab.Loop.Post(() =>
         {
             _pendingCount--;
-            var isDone = result is { End: ChildEnd.Exited, Code: 0 };
-            if (!isDone) lab.Report(node: null, CommandTimelineEntries.NoEffect(commandLine, result.LastErrorLine));
-            onDone?.Invoke(isDone);
+            var hasSucceeded = result is { End: ChildEnd.Exited, Code: 0 };
+            if (!hasSucceeded) lab.Report(node: null, CommandTimelineEntries.NoEffect(commandLine, result.LastErrorLine));
+            onDone?.Invoke(hasSucceeded);
         }));
     }
 }

@@ -46,7 +46,7 @@ internal sealed class RecordedRun
         _scenario = scenario;
         _lab = new LabCluster(
             scenario, folder, seed, step => _steps?.IsDone(step) ?? false, OnLabEvent, stack, isRecording: true);
-        var stage = new LabStage(_lab, OnDecided, reason => _unfinishedReason = reason, () => _isStopped = true);
+        var stage = new LabStage(_lab, OnVerbAboutToRun, reason => _unfinishedReason = reason, () => _isStopped = true);
         _steps = new StepDriver(scenario.Steps, stage, new ClaimJudge(scenario));
     }
 
@@ -107,7 +107,7 @@ internal sealed class RecordedRun
     }
 
     /// <summary>Records the state of the cluster just before a step acts, if the cluster is at rest.</summary>
-    private void OnDecided(ResolvedVerb decision)
+    private void OnVerbAboutToRun(ResolvedVerb decision)
     {
         // A verb that only controls the flow of the scenario, such as a wait, does not act on the cluster.
         if (decision.Verb.Kind.Role == VerbRole.Course) return;

@@ -122,10 +122,10 @@ internal sealed class LockTree(ClusterLocks locks)
     public byte[] List(FuseRequest request)
     {
         // fuse_read_in has the offset, which here is the number of the last inode listed, and the size of the reply.
-        var after = request.ReadUInt64(8);
+        var lastListedInode = request.ReadUInt64(8);
         var maxBytes = request.ReadUInt32(16);
         var reply = new List<byte>();
-        var children = this[request].Children.Values.Where(each => each.Number > after);
+        var children = this[request].Children.Values.Where(each => each.Number > lastListedInode);
         foreach (var child in children.OrderBy(each => each.Number))
         {
             var name = Encoding.UTF8.GetBytes(child.Name);

@@ -35,7 +35,7 @@ internal sealed class Keeper : IDisposable
     private readonly ManagedCopy _copy;
     private readonly Upkeep _upkeep;
     private readonly Reachability _reachability;
-    private readonly ElectionStallDetector _election = new();
+    private readonly ElectionStallDetector _electionStallDetector = new();
 
     /// <summary>The replication login that was last written to the password file; null before the first.</summary>
     private ReplicationLogin? _login;
@@ -108,16 +108,16 @@ internal sealed class Keeper : IDisposable
     {
         _cluster.StartWatching();
         _goal.Listen();
-        var sinceRound = Stopwatch.StartNew();
+        var sinceSuccessfulRound = Stopwatch.StartNew();
         while (true)
         {
             try
             {
                 var pause = RunRound();
-                sinceRound.Restart();
+                sinceSuccessfulRound.Restart();
                 _wakeUp.WaitOne(pause);
             }
-            catch (Exception fault) when (IsIoError(fault) && sinceRound.Elapsed < ManagedServer.Timeout)
+            catch (Exception fault) when (IsIoError(fault) && sinceSuccessfulRound.Elapsed < ManagedServer.Timeout)
             {
                 // An administrator may have ended the session. If the server has ended, the next round finds that.
                 LogFaultIfChanged(fault.Message);
@@ -144,17 +144,17 @@ internal sealed class Keeper : IDisposable
         var (local, details) = Observe();
         var context = _goal.Context;
         // The attempt is the id of the promotion that the agent has requested, or zero if it has requested none.
-        var (attempt, age) = _goal.BeginRound(local.Server, _isSettled);
+        var (attempt, attemptAge) = _goal.BeginRound(local.Server, _isSettled);
         var input = new CopyInput(
             context.Settings, _self, context.NodesWhere(_ => true),
-            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt, age)
+            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt, attemptAge)
         {
             NeverSyncNodes = context.NodesWhere(context.Settings.IsNeverSync),
             PromotionTimeout = _goal.PromotionTimeout,
             WallClockMicroseconds = (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
         };
         var isPublished = Publish(input);
-        var step = CopyRules.Decide(_election.Observe(input));
+        var step = CopyRules.Decide(_electionStallDetector.Observe(input));
         // A waiting reload action ends once the cluster has a report that was made after it.
         if (isPublished) _goal.PublishedReloads = _reloads;
         // Log only after reporting, because the log may be on the disk that hangs.
@@ -203,7 +203,7 @@ internal sealed class Keeper : IDisposable
     private void ApplyClusterState(DatabaseState state)
     {
         var record = state.Record;
-        _copy.Procedures.Follow(record);
+        _copy.Procedures.SyncWithRecord(record);
         // Archiving is suspended while the archive may belong to another database, provided that this can be checked.
         _server.HoldsArchiving = record.HoldsArchiving && ArchiveOwnership.CanCheck(_goal.Context.Options);
         // Logical slots that survive a failover must hold their consumers back until the possible successors have the

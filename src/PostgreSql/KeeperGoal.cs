@@ -23,7 +23,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
     /// How long a start waits at most for a server that is replaying WAL, which may take hours. It also limits the wait
     /// of a reload, and the wait for a keeper that seems hung.
     /// </summary>
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxActionWait = TimeSpan.FromSeconds(5);
 
     /// <summary>
     /// The time without a round after which the keeper counts as hung, for example on its disk. It is longer than any
@@ -132,17 +132,17 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
         var isRunningPrimary = _attempt != 0 && _lastRound.Server == ServerState.Primary;
         var seemsHung = isRunningPrimary && _sinceRound.Elapsed > RoundTimeout;
         // Wait briefly for a round before reporting a hang, in case the machine was only suspended.
-        if (seemsHung && !System.Threading.Monitor.Wait(_gate, StartTimeout)) return KeeperProcess.HungReply;
+        if (seemsHung && !System.Threading.Monitor.Wait(_gate, MaxActionWait)) return KeeperProcess.HungReply;
         switch (action)
         {
             case "start":
                 var waited = Stopwatch.StartNew();
-                WaitUntil(() => _lastRound.IsSettled || waited.Elapsed > StartTimeout);
+                WaitUntil(() => _lastRound.IsSettled || waited.Elapsed > MaxActionWait);
                 return 0;
             case "reload":
                 var reloadNumber = Interlocked.Increment(ref _reloads);
                 var sinceReload = Stopwatch.StartNew();
-                WaitUntil(() => PublishedReloads >= reloadNumber || sinceReload.Elapsed > StartTimeout);
+                WaitUntil(() => PublishedReloads >= reloadNumber || sinceReload.Elapsed > MaxActionWait);
                 return 0;
             case "promote":
                 return TryPromote(caller) ? 0 : DatabaseSettings.DeclinedExitCode;

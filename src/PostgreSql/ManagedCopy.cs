@@ -27,7 +27,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private readonly int _version = ServerPaths.ReadVersionFile(paths.Home) ?? 0;
 
     private readonly WalFolder _wal = new(paths.Wal);
-    private readonly OriginNote _origin = new(paths);
+    private readonly OriginNote _originNote = new(paths);
     private readonly Stopwatch _sinceFailure = Stopwatch.StartNew();
 
     /// <summary>The data directory. It caches what it reads, so it is replaced when the data has changed.</summary>
@@ -42,7 +42,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private PrimaryRole? _primary;
 
     /// <summary>The running or finished check of the upstream; null if there is none.</summary>
-    private UpstreamCheck? _check;
+    private UpstreamCheck? _upstreamCheck;
 
     /// <summary>The job that replaces or repairs the data, and the one that fetches WAL for a standby.</summary>
     private RunningJob? _job, _fetch;
@@ -60,7 +60,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private TimeSpan _retryDelay;
 
     /// <summary>How often the server was killed since it last streamed or was the primary.</summary>
-    private int _kills;
+    private int _killCount;
 
     /// <summary>The number of fetches that have failed in a row.</summary>
     private int _failedFetches;
@@ -110,11 +110,11 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         if (copy.IsStreaming || _primary is not null)
         {
             // The data now runs under the cluster, so it no longer matters where it came from.
-            _kills = 0;
-            _origin.Remove();
+            _killCount = 0;
+            _originNote.Remove();
         }
 
-        _checkFault = _check?.Fault ?? _checkFault;
+        _checkFault = _upstreamCheck?.Fault ?? _checkFault;
         // Partial data either has a part out of reach, such as a tablespace, or was left behind by an unfinished job.
         var isLeftPartial = copy is { Data: CopyData.Partial, IsIncomplete: false };
         var streamFault = _hasFailedToStream && details.IsAttached ? $"it does not stream; see {paths.Log}" : "";
@@ -125,21 +125,21 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
             Upstream = _upstream, Obstacle = _job is null ? _obstacle : FollowObstacle.None,
             Fault = faults.FirstOrDefault(each => each != "", ""),
             IgnoresReload = server.IsStarted && server.IgnoresReloads,
-            Job = _fetch?.Kind ?? copy.Job, Version = _version, StartedIn = _startRound, Origin = _origin.Origin,
+            Job = _fetch?.Kind ?? copy.Job, Version = _version, StartedIn = _startRound, Origin = _originNote.Origin,
         };
         details = details with
         {
-            HasFailedToStream = _hasFailedToStream, KillCount = _kills,
+            HasFailedToStream = _hasFailedToStream, KillCount = _killCount,
             HasFetchFailed = _failedFetches >= FetchAttempts,
             HasTriedBackup = _hasTriedBackup, Work = Procedures.Work,
         };
-        return (copy, _check?.AddTo(details) ?? details);
+        return (copy, _upstreamCheck?.AddTo(details) ?? details);
     }
 
     /// <summary>Creates a new, empty database.</summary>
     public void Create()
     {
-        _origin.Write(CopyOrigin.Created);
+        _originNote.Write(CopyOrigin.Created);
         new RebuildJob(paths, server, self, new DataJobSteps(paths, server, CancellationToken.None)).Create();
         _canResume = null;
     }
@@ -173,7 +173,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _primary = null;
         _data = new DataFolder(paths);
         _canResume = null;
-        _kills++;
+        _killCount++;
     }
 
     /// <summary>Chooses the node to follow. Streaming begins only with <see cref="Attach"/>, after a check.</summary>
@@ -188,7 +188,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     public void StartUpstreamCheck(UpstreamServer upstream, WalPosition end)
     {
         EndCheck();
-        _check = new UpstreamCheck(paths, upstream, end.Lsn, _data.SegmentSize, wake);
+        _upstreamCheck = new UpstreamCheck(paths, upstream, end.Lsn, _data.SegmentSize, wake);
     }
 
     public void Attach(UpstreamServer upstream)
@@ -238,7 +238,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _failedFetches = 0;
         // A copy gets one try from a backup. If it needs another rebuild before it has streamed, the backup was no use.
         _hasTriedBackup |= isFromBackup;
-        _job = RunJob(kind, work =>
+        _job = StartJob(kind, work =>
         {
             if (previous is not null) UpgradeJob.CarryOverMissedUpgrade(paths, server, previous);
             var steps = new RebuildJob(paths, server, self, work);
@@ -260,7 +260,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     public void StartFetch(UpstreamServer upstream, WalPosition end)
     {
         EndCheck();
-        _fetch = RunJob(CopyJob.Fetch, work =>
+        _fetch = StartJob(CopyJob.Fetch, work =>
         {
             var source = new RepairSource(paths, upstream, work.Cancellation);
             source.CheckIsPrimary();
@@ -333,8 +333,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     private void EndCheck()
     {
-        _check?.Dispose();
-        _check = null;
+        _upstreamCheck?.Dispose();
+        _upstreamCheck = null;
     }
 
     /// <summary>Describes a problem with the server's configuration or sessions; empty if there is none.</summary>
@@ -342,7 +342,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         get
         {
-            var error = server.OwnSettings.Error;
+            var error = server.OperatorSettings.Error;
             if (error != "") return $"its configuration does not load, so fix this: {error}";
             if (server.IgnoresReloads)
                 return $"the server does not reload its settings: fix the error that {paths.Log} names";
@@ -405,7 +405,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
     }
 
-    private RunningJob RunJob(CopyJob kind, Action<DataJobSteps> steps) => Start(kind, work => () => steps(work));
+    private RunningJob StartJob(CopyJob kind, Action<DataJobSteps> steps) => Start(kind, work => () => steps(work));
 
     /// <param name="plan">Runs on this thread, and returns what is to run in the background.</param>
     private RunningJob Start(CopyJob kind, Func<DataJobSteps, Action> plan)

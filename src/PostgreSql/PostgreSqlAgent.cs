@@ -98,7 +98,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
             keeper.Kill();
             // Use a short timeout if the keeper has failed: its server may hang, and the failover waits for this stop.
             new Postmaster(paths).Stop(File.Exists(keeper.FailureFile) ? CheckpointTimeout : _context.CleanStopTimeout);
-            hung = new Postmaster(paths).FindHung();
+            hung = new Postmaster(paths).FindHungProcesses();
             RemoveLimits(paths);
             return InstanceState.Stopped;
         });

@@ -88,7 +88,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     /// Follows the procedure in the database record: cancels a check that nobody waits for, deletes files that a
     /// restore no longer needs, and updates the permit file.
     /// </summary>
-    public void Follow(DatabaseRecord record)
+    public void SyncWithRecord(DatabaseRecord record)
     {
         var procedure = record.Procedure;
         var isCheckOutdated = _checkCancellation is not null && procedure?.Round != _lastWork?.Round;

@@ -148,8 +148,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         }
 
         ServerLimits.WriteNoteForBackups(paths, query);
-        server.OwnSettings.Refresh(query);
-        var settings = new SettingsSurvey(query, paths, server.OwnSettings.CommonFile);
+        server.OperatorSettings.Refresh(query);
+        var settings = new SettingsSurvey(query, paths, server.OperatorSettings.CommonFile);
         Facts = ReadFacts(query, local, settings);
         var serverWarnings = new ServerWarnings(query, context, isPrimary).Find();
         var overrideWarning = settings.OverriddenSetting is { } name
@@ -173,7 +173,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         var reader = context.Settings.HasArchive ? new ArchiveTool(paths, context.Options) : null;
         _archive.Advance(query, local, cluster.Archived, reader);
         if (isPrimary) cluster.PublishArchivedRange($"{_archive.Range}");
-        return _archive.Fault;
+        return _archive.Warning;
     }
 
     private ServerFacts ReadFacts(Func<string, List<string[]>> query, LocalCopy local, SettingsSurvey settings)

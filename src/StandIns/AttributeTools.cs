@@ -83,7 +83,7 @@ internal sealed class AttributeTools(
         if (IsPromotion && view.Attributes.Find(transient) is not null)
             await store.SetAsync(view, transient, value: null);
         if (call.Has("delete") && !call.Has("quiet") && view.Attributes.Find(name) is not null)
-            output.WriteLine($"Deleted {Describe(view, name)}-{key} name={key}");
+            output.WriteLine($"Deleted {DescribeCibLocation(view, name)}-{key} name={key}");
     }
 
     public async Task RunAttrdUpdaterAsync()
@@ -120,7 +120,7 @@ internal sealed class AttributeTools(
         new(ExitCode.NoSuchObject, $"there is no {name.Name}");
 
     /// <summary>Describes an attribute's place in the CIB, in the words of Pacemaker's "Deleted" message.</summary>
-    private static string Describe(AttributesListed view, AttributeName name) => name.Scope switch
+    private static string DescribeCibLocation(AttributesListed view, AttributeName name) => name.Scope switch
     {
         CibAttributes.OptionsScope => $"crm_config option: id={CibAttributes.IdOfSet(name.Owner)}",
         CibAttributes.NodeUtilization => $"nodes attribute: id=nodes-{view.ResolveNode(name.Owner).Id}-utilization",

@@ -87,13 +87,13 @@ internal static class CibAttributes
     private static XElement? GetOrAddSet(XElement cib, AttributeName name)
     {
         var node = cib.Section("nodes").Elements().FirstOrDefault(each => each.Get("uname") == name.Owner);
-        var id = node?.Get("id") ?? "";
+        var nodeId = node?.Get("id") ?? "";
         return name.Scope switch
         {
-            AttributeName.Transient => cib.GetOrAdd("status").Elements("node_state").FindById(id)
-                ?.GetOrAdd("transient_attributes", "id", id).GetOrAdd("instance_attributes", "id", $"status-{id}"),
-            AttributeName.Permanent => node?.GetOrAdd("instance_attributes", "id", $"nodes-{id}"),
-            NodeUtilization => node?.GetOrAdd("utilization", "id", $"nodes-{id}-utilization"),
+            AttributeName.Transient => cib.GetOrAdd("status").Elements("node_state").FindById(nodeId)
+                ?.GetOrAdd("transient_attributes", "id", nodeId).GetOrAdd("instance_attributes", "id", $"status-{nodeId}"),
+            AttributeName.Permanent => node?.GetOrAdd("instance_attributes", "id", $"nodes-{nodeId}"),
+            NodeUtilization => node?.GetOrAdd("utilization", "id", $"nodes-{nodeId}-utilization"),
             ResourceUtilization =>
                 CibXml.ResourcesIn(cib)
                     .FindById(name.Owner)?.GetOrAdd("utilization", "id", $"{name.Owner}-utilization"),

@@ -59,9 +59,9 @@ internal static class StatusXml
     private static XElement BuildResources(ClusterStatus status, IReadOnlyList<ResourceRow> rows)
     {
         var entries = rows.GroupBy(each => each.Resource.InClone?.Id ?? GroupIdOf(each));
-        return Element("resources", entries.Select(lines => lines.First().Resource.InClone is { } clone
-            ? BuildClone(status, clone, lines)
-            : BuildGroup(status, lines)));
+        return Element("resources", entries.Select(entryRows => entryRows.First().Resource.InClone is { } clone
+            ? BuildClone(status, clone, entryRows)
+            : BuildGroup(status, entryRows)));
     }
 
     private static XElement BuildSummary(
@@ -119,30 +119,30 @@ internal static class StatusXml
     /// <summary>
     /// Builds the element of a clone. In an anonymous clone of a group, the members on one node form one instance.
     /// </summary>
-    private static XElement BuildClone(ClusterStatus status, CloneSummary clone, IEnumerable<ResourceRow> lines)
+    private static XElement BuildClone(ClusterStatus status, CloneSummary clone, IEnumerable<ResourceRow> rows)
     {
         // Each instance of a unique clone is a group with its own id. The instances of an anonymous clone share one id,
         // so they are numbered by node, as in "db:0" and "db:1".
         var instances = clone.IsUnique
-            ? lines.GroupBy(GroupIdOf)
-            : lines.GroupBy(each => each.Node).SelectMany(
+            ? rows.GroupBy(GroupIdOf)
+            : rows.GroupBy(each => each.Node).SelectMany(
                 (onNode, number) => onNode.GroupBy(each => $"{GroupIdOf(each)}:{number}"));
         return Element(
             "clone", ("id", clone.Id), ("multi_state", clone.IsPromotable), ("unique", clone.IsUnique),
-            ("managed", lines.All(each => each.IsManaged)), ("disabled", lines.All(each => each.Resource.IsDisabled)),
-            ("failed", lines.Any(each => each.IsFailed)), ("failure_ignored", false),
+            ("managed", rows.All(each => each.IsManaged)), ("disabled", rows.All(each => each.Resource.IsDisabled)),
+            ("failed", rows.Any(each => each.IsFailed)), ("failure_ignored", false),
             instances.Select(members => BuildGroup(status, members)));
     }
 
     /// <summary>Builds a group's element, or returns the bare resource elements if they are in no group.</summary>
     private static object BuildGroup(ClusterStatus status, IGrouping<string, ResourceRow> members)
     {
-        var lines = members.Select(member => BuildResource(status, member));
-        if (members.First().Group == "") return lines;
+        var resourceElements = members.Select(member => BuildResource(status, member));
+        if (members.First().Group == "") return resourceElements;
         return Element(
             "group", ("id", members.Key), ("number_resources", members.Count()),
             ("managed", members.All(each => each.IsManaged)),
-            ("disabled", members.First().Resource.IsDisabled), lines);
+            ("disabled", members.First().Resource.IsDisabled), resourceElements);
     }
 
     private static XElement BuildResource(ClusterStatus status, ResourceRow row)

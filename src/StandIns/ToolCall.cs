@@ -114,10 +114,10 @@ internal sealed class ToolCall
         var parts = SplitOption(word, isLong);
         var spelling = parts[0];
         // Find the option's entry in the syntax, such as "node|N=".
-        var option = Array.Find(knownOptions, each => each.TrimEnd('=', '?').Split('|').Contains(spelling))
+        var syntaxEntry = Array.Find(knownOptions, each => each.TrimEnd('=', '?').Split('|').Contains(spelling))
             ?? throw new UnsupportedCall($"{Tool} {(isLong ? "--" : "-")}{spelling}");
         var value = parts.Length > 1 ? parts[1] : null;
-        var valueMarker = option[^1];
+        var valueMarker = syntaxEntry[^1];
         switch (valueMarker)
         {
             case '=' when value is null:
@@ -134,9 +134,9 @@ internal sealed class ToolCall
                 break;
         }
 
-        var name = option.Split('|', '=', '?')[0];
-        _options[name] = value ?? "";
-        if (name is "include" or "exclude") _sections.AddRange(_options[name].Split(',').Select(each => (name, each)));
+        var longName = syntaxEntry.Split('|', '=', '?')[0];
+        _options[longName] = value ?? "";
+        if (longName is "include" or "exclude") _sections.AddRange(_options[longName].Split(',').Select(each => (longName, each)));
     }
 }
 

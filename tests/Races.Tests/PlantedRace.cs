@@ -38,7 +38,7 @@ internal sealed record PlantedRace(string Id, string Scene, string Symptom, stri
         new("a-late-callback-resumes-a-borrowed-reader", "lock: cancel against grant", "InvalidOperationException",
             "Client/Connecting/ReaderLoan.cs", "if (_watchedReader != reader)", "if (_watchedReader != reader && !ON)"),
         new("a-second-disposal-outruns-the-resignation", "election: two disposals", "held after its disposal",
-            "Client/Locks/Hold.cs", "await _ended.Task.", "if (!ON) await _ended.Task."),
+            "Client/Locks/Hold.cs", "await _releaseFinished.Task.", "if (!ON) await _releaseFinished.Task."),
         new("two-disposals-both-leave-a-group", "group: two disposals", nameof(ObjectDisposedException),
             "Client/Group.cs", "if (Interlocked.Exchange(ref _isDisposed, true))",
             "if (ON ? _disposal.IsCancellationRequested : Interlocked.Exchange(ref _isDisposed, true))"),

@@ -60,11 +60,11 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
         // An orphan is a resource that is no longer configured. If the change has deleted a resource that still runs,
         // this is the message about it; otherwise it is null.
         var findings = status.ToSnapshot().Findings;
-        var leftRunning =
+        var orphanMessage =
             findings.FirstOrDefault(
                 each => each.IsOfKind(Orphan.NotStopped) && changed.Contains(each.Subject))?.Sentence;
         // The failed stop of any resource, affected or not, may be what keeps that orphan running.
-        var reportsEveryFailedStop = leftRunning is not null && !CompatibilityMode.AcceptsUnreachedState;
+        var reportsEveryFailedStop = orphanMessage is not null && !CompatibilityMode.AcceptsUnreachedState;
         var orphanStopFailures =
             from finding in findings
             where finding.IsOfKind(Orphan.StopFailed) && (changed.Contains(finding.Subject) || reportsEveryFailedStop)
@@ -73,7 +73,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
             from each in status.Resources
             from stuck in each.Instances
             where reportsEveryFailedStop && stuck.State == ResourceState.StopFailed
-            select $"{leftRunning}, and '{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
+            select $"{orphanMessage}, and '{each.Id}' could not be stopped on {stuck.Node} ({stuck.Reason})";
 
         var runFailures = ListRunFailures(affected);
         var stopFailures = ListStopFailures(affected);
@@ -84,7 +84,7 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
                 ExitCode.NotReached, $"the change is in force, but {string.Join("; ", failures)}{alsoStopped}");
 
         // Nothing has failed, but the result may still fall short of what the change asked for.
-        if (leftRunning is not null) return leftRunning;
+        if (orphanMessage is not null) return orphanMessage;
         if (subject is not null) return status.ShortfallOf(subject) is { } shortfall ? shortfall + alsoStopped : null;
         return (from each in status.Resources
                 where changed.Contains(each.Id) && each.Obstacle != "" && !each.RunsOn.Any()

@@ -38,10 +38,10 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     public async Task<AppliedChange?> ReplaceAsync(Func<byte[], byte[]> buildFile, string name)
     {
         var running = await cluster.ReadAsync();
-        var written = buildFile(running.File);
-        var (revision, file) = RevisionHeader.Split(written, name);
+        var newFileWithHeader = buildFile(running.File);
+        var (revision, file) = RevisionHeader.Split(newFileWithHeader, name);
         var expectedRevision = options.IsForced ? running.Revision : revision ?? running.Revision;
-        var next = Read(written, name);
+        var next = Read(newFileWithHeader, name);
         var submitted = await SendAsync(running, file, next, expectedRevision);
         return await ReportAsync(submitted);
     }
@@ -124,14 +124,14 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         var difference = new ConfigurationDifference(current.Cluster, next.Cluster);
         // Note which outdated resources run before the change is sent, so that the report can say what happens to them.
         var status = difference.Outdated.Count == 0 ? null : await cluster.StatusAsync();
-        string[] active = status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
+        string[] managedRunningIds = status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
         var runningIds = status?.Resources.Where(each => each.RunsOn.Any()).Select(each => each.Id) ?? [];
         var decision = await cluster.Client.Configuration.ChangeAsync(
             file, expectedRevision, options with { Timeout = cluster.RemainingTime, Command = terminal.Command },
             cluster.Stop);
-        return new SubmittedChange(file, current, next, difference, active, decision)
+        return new SubmittedChange(file, current, next, difference, managedRunningIds, decision)
         {
-            Unmanaged = [.. difference.Outdated.Intersect(runningIds).Except(active)],
+            Unmanaged = [.. difference.Outdated.Intersect(runningIds).Except(managedRunningIds)],
         };
     }
 
@@ -181,15 +181,15 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
 
         AddSection("reloads while it runs", [.. submitted.Active.Except(submitted.Stopped)]);
         // A renamed resource looks like a deleted one. The map has the new id by the old one.
-        var renamed = RenameDetector.FindRenames(current.Cluster.Resources, next.Cluster.Resources);
+        var newIdByOldId = RenameDetector.FindRenames(current.Cluster.Resources, next.Cluster.Resources);
         var renamedWithoutRestart =
             current.Cluster.Resources
-                .Where(each => renamed.ContainsKey(each.Id) && !RenameDetector.RequiresRestart(each));
+                .Where(each => newIdByOldId.ContainsKey(each.Id) && !RenameDetector.RequiresRestart(each));
         string[] stopped = [.. submitted.Stopped.Except(renamedWithoutRestart.Select(each => each.Id))];
-        string[] deleted = [.. stopped.Where(id => next.Cluster.FindResource(id) < 0 && !renamed.ContainsKey(id))];
+        string[] deleted = [.. stopped.Where(id => next.Cluster.FindResource(id) < 0 && !newIdByOldId.ContainsKey(id))];
 
         AddSection("is renamed, and restarts with its dependents if its agent knows it by the id",
-            [.. renamed.Select(each => $"{each.Key} -> {each.Value}")]);
+            [.. newIdByOldId.Select(each => $"{each.Key} -> {each.Value}")]);
         AddSection("stops while it changes", [.. stopped.Except(deleted)]);
         AddSection("stops and is deleted", deleted);
         var hasOrdering =

@@ -54,16 +54,16 @@ internal sealed class PowerCycle
     /// The node cannot be fenced, or fencing it would cost a service or the quorum.
     /// </exception>
     public static async Task<PowerCycle> PrepareAsync(
-        DeviceTestContext context, string? id, string? node, TextWriter output)
+        DeviceTestContext context, string? deviceId, string? node, TextWriter output)
     {
-        if (id is null || node is null)
+        if (deviceId is null || node is null)
             throw new CommandFailure(ExitCode.Usage, "name the device, and with --node the node that it is to switch");
-        var device = context.SelectDevices(id)[0];
+        var device = context.SelectDevices(deviceId)[0];
         var target = context.Cluster.FindNode(node) ?? throw Refusal($"there is no node '{node}'");
         node = context.Cluster.NameOf(target);
-        var scoped = await context.Bench.ScopeAsync();
-        var level = scoped.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(candidate => candidate.Id == id))
-            ?? throw Refusal($"{id} does not reach {node}: see 'ocf fence device list {node}'");
+        var scopedCluster = await context.Bench.ScopeAsync();
+        var level = scopedCluster.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(candidate => candidate.Id == deviceId))
+            ?? throw Refusal($"{deviceId} does not reach {node}: see 'ocf fence device list {node}'");
         if (level.Devices.Any(each => each.IsWatchdog))
             throw Refusal($"a watchdog has no switch: try it with 'ocf fence {node}'");
         var unusableReason = level.Devices.Select(context.Bench.WhyNotUsable).FirstOrDefault(why => why is not null);
@@ -84,7 +84,7 @@ internal sealed class PowerCycle
     /// <returns>What went wrong; null if nothing did.</returns>
     public async Task<string?> RunAsync(CancellationToken stop)
     {
-        var problem = await RunGuardsAsync();
+        var problem = await RunHeuristicsAsync();
         if (problem is not null) return problem;
         try
         {
@@ -125,15 +125,15 @@ internal sealed class PowerCycle
     /// Runs the level's heuristics, which must all pass before anything is switched. A heuristic is called like a fence
     /// device, and passes by confirming 'off'. Returns the first failure, or null.
     /// </summary>
-    private async Task<string?> RunGuardsAsync()
+    private async Task<string?> RunHeuristicsAsync()
     {
-        foreach (var guard in _level.Heuristics)
+        foreach (var heuristic in _level.Heuristics)
         {
-            var run = await _context.Bench.AskAsync(guard, _level.Target, PowerAction.Off);
+            var run = await _context.Bench.AskAsync(heuristic, _level.Target, PowerAction.Off);
             var failure = run.Outcome == PowerOutcome.Off ? null : run.Reason;
-            if (guard.Id == _device.Id) OffTimes.Add(run.Took, failure);
-            _output.WriteLine($"{guard.Id}: {failure ?? "passes"} ({HumanFormat.Duration(run.Took)})");
-            if (failure is not null) return $"{guard.Id}: {failure}; nothing was switched";
+            if (heuristic.Id == _device.Id) OffTimes.Add(run.Took, failure);
+            _output.WriteLine($"{heuristic.Id}: {failure ?? "passes"} ({HumanFormat.Duration(run.Took)})");
+            if (failure is not null) return $"{heuristic.Id}: {failure}; nothing was switched";
         }
 
         return null;

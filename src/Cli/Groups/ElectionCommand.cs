@@ -28,7 +28,7 @@ internal static class ElectionCommand
     private static Command CreateRunCommand()
     {
         var name = new Argument<string>("ELECTION") { Description = "Commands with the same one run one at a time" };
-        var program = ExclusiveCommandRunner.Argument("What to run as the leader, after '--'");
+        var program = ExclusiveCommandRunner.CreateCommandArgument("What to run as the leader, after '--'");
         var guardOptions = new GuardOptions();
         var lease = new Option<int?>("--lease")
         {

@@ -38,8 +38,8 @@ internal static class EventCommand
         var command = new Command("topics", "Print the topics of the cluster, with the schema of their lines");
         command.SetAction(parsed =>
         {
-            foreach (var (name, when, schema, isSecret, _) in ClusterTopic.All)
-                terminal.Output.WriteLine($"{name}: {when}{(isSecret ? "; for administrators" : "")}\n  {schema}");
+            foreach (var (name, occasion, schema, isSecret, _) in ClusterTopic.All)
+                terminal.Output.WriteLine($"{name}: {occasion}{(isSecret ? "; for administrators" : "")}\n  {schema}");
         });
         return command;
     }

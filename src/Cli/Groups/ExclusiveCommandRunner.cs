@@ -28,7 +28,7 @@ internal static class ExclusiveCommandRunner
     private const int InterruptSignal = 2;
 
     /// <summary>Creates the command-line argument that holds the command to run and its own arguments.</summary>
-    public static Argument<string[]> Argument(string description) => new("COMMAND")
+    public static Argument<string[]> CreateCommandArgument(string description) => new("COMMAND")
     {
         Description = description,
         Arity = ArgumentArity.OneOrMore,
@@ -37,8 +37,8 @@ internal static class ExclusiveCommandRunner
     /// <summary>Runs a command while a lock is held.</summary>
     /// <returns>The exit code of the command.</returns>
     public static Task<int> RunAsync(
-        IReadOnlyList<string> command, GuardTimeouts times, LockHold hold, CancellationToken stop) =>
-        RunAsync(command, times,
+        IReadOnlyList<string> command, GuardTimeouts timeouts, LockHold hold, CancellationToken stop) =>
+        RunAsync(command, timeouts,
             new HeldResource($"the lock '{hold.Name}'", hold.Token, hold.LockConnection, hold.Lost), stop);
 
     /// <summary>Runs a command while the lead of an election is held.</summary>
@@ -47,20 +47,20 @@ internal static class ExclusiveCommandRunner
     /// left. The grace period is limited to a twentieth, so that the command is dead before the lease expires.
     /// </param>
     public static Task<int> RunAsync(
-        IReadOnlyList<string> command, GuardTimeouts times, Hold hold, TimeSpan? lease, CancellationToken stop)
+        IReadOnlyList<string> command, GuardTimeouts timeouts, Hold hold, TimeSpan? lease, CancellationToken stop)
     {
         var graceMs = LostGraceMs;
         if (lease is { } leaseLength) graceMs = Math.Min(LostGraceMs, (int)leaseLength.TotalMilliseconds / 20);
         return RunAsync(
-            command, times, new HeldResource("the lead", hold.Token, hold.LockConnection, hold.Lost, hold, graceMs),
+            command, timeouts, new HeldResource("the lead", hold.Token, hold.LockConnection, hold.Lost, hold, graceMs),
             stop);
     }
 
     /// <summary>Runs a command while a permit or an entry is held.</summary>
     /// <param name="description">Names the permit or entry if it is lost.</param>
     public static Task<int> RunAsync(
-        IReadOnlyList<string> command, GuardTimeouts times, string description, Hold hold, CancellationToken stop) =>
-        RunAsync(command, times, new HeldResource(description, hold.Token, hold.LockConnection, hold.Lost), stop);
+        IReadOnlyList<string> command, GuardTimeouts timeouts, string description, Hold hold, CancellationToken stop) =>
+        RunAsync(command, timeouts, new HeldResource(description, hold.Token, hold.LockConnection, hold.Lost), stop);
 
     /// <summary>
     /// Runs a command that needs no mutual exclusion. If it exits by itself, its background jobs keep running.
@@ -73,21 +73,21 @@ internal static class ExclusiveCommandRunner
         IReadOnlyList<string> command, ulong token, Connection? held, CancellationToken stop,
         params (string, string)[] variables)
     {
-        var times = new GuardTimeouts(JobTimeoutMs: null, KillAfterMs: null);
-        using var running = new GuardedCommand(command, token, held, times, times.GraceMs, variables);
+        var timeouts = new GuardTimeouts(JobTimeoutMs: null, KillAfterMs: null);
+        using var running = new GuardedCommand(command, token, held, timeouts, timeouts.GraceMs, variables);
         // Disposing the guarded command closes the pipe to the guard, which then ends the command.
         await using var stopRegistration = stop.Register(running.Dispose);
         return await running.Guard.WaitAsync(CancellationToken.None);
     }
 
     private static async Task<int> RunAsync(
-        IReadOnlyList<string> command, GuardTimeouts times, HeldResource held, CancellationToken stop)
+        IReadOnlyList<string> command, GuardTimeouts timeouts, HeldResource held, CancellationToken stop)
     {
         // The notice reports when the local node begins to leave the cluster, and delays that until it is disposed.
-        await using var notice = new LeaveNotice(held.Line);
+        await using var notice = new LeaveNotice(held.LockConnection);
         await notice.StartAsync($"ocf with a command (process {Environment.ProcessId})", held.Lost);
         // If the hold is already lost, do not start the command. The 0 is never returned, as the next line throws.
-        var exitCode = IsLost() ? 0 : await RunGuardedAsync(command, times, held, notice.Leaving, stop);
+        var exitCode = IsLost() ? 0 : await RunGuardedAsync(command, timeouts, held, notice.Leaving, stop);
         return IsLost()
             ? throw new CommandFailure(
                 ExitCode.NotConnected, $"{held.Description} was lost, and the command was stopped")
@@ -105,7 +105,7 @@ internal static class ExclusiveCommandRunner
     /// loss of the hold, and the expiry of the lease.
     /// </summary>
     private static async Task<int> RunGuardedAsync(
-        IReadOnlyList<string> command, GuardTimeouts times, HeldResource held, CancellationToken leaving,
+        IReadOnlyList<string> command, GuardTimeouts timeouts, HeldResource held, CancellationToken leaving,
         CancellationToken stop)
     {
         var wasInterrupted = false;
@@ -116,7 +116,7 @@ internal static class ExclusiveCommandRunner
         {
             wasInterrupted |= signal == PosixSignal.SIGINT;
             // Interrupt has an effect only if the command has exited and left background jobs, which it then ends.
-            started?.Send(CommandGuard.Order.Interrupt, times.GraceMs);
+            started?.Send(CommandGuard.Order.Interrupt, timeouts.GraceMs);
             if (signal is PosixSignal.SIGTERM or PosixSignal.SIGHUP) return true;
             // In the foreground, the terminal sends Ctrl-C (SIGINT) and Ctrl-\ (SIGQUIT) to the command too. Let the
             // command decide then, because an editor or a database shell keeps running.
@@ -126,13 +126,13 @@ internal static class ExclusiveCommandRunner
         // If the guard is killed, its descendants become children of this process, where KillOrphansAsync finds them.
         Libc.AdoptOrphans();
         using var running = new GuardedCommand(
-            command, held.Token, held.Line.Connection, times, times.KillAfterMs ?? held.GraceMs, variables: []);
+            command, held.Token, held.LockConnection.Connection, timeouts, timeouts.KillAfterMs ?? held.GraceMs, variables: []);
         started = running;
         using var endSource = CancellationTokenSource.CreateLinkedTokenSource(signals.Token, stop);
         await using var endRegistration =
-            endSource.Token.Register(() => running.Send(CommandGuard.Order.End, times.GraceMs));
+            endSource.Token.Register(() => running.Send(CommandGuard.Order.End, timeouts.GraceMs));
         await using var leaveRegistration = leaving.Register(
-            () => running.Send(CommandGuard.Order.End, times.KillAfterMs ?? LeaveGraceMs));
+            () => running.Send(CommandGuard.Order.End, timeouts.KillAfterMs ?? LeaveGraceMs));
         // Disposing closes the pipe to the guard, which treats that as the loss of the hold.
         await using var lossRegistration = held.Lost.Register(running.Dispose);
         if (held.Lead is { ValidUntil: not null } lead)
@@ -176,11 +176,11 @@ internal static class ExclusiveCommandRunner
     /// <summary>The lock, lead, permit or entry under which a command runs.</summary>
     /// <param name="Description">Names what is held, in the message about its loss.</param>
     /// <param name="Token">The fencing token.</param>
-    /// <param name="Line">The connection to the node on which it is held.</param>
+    /// <param name="LockConnection">The connection to the node on which it is held.</param>
     /// <param name="Lost">Cancelled when it is lost.</param>
     /// <param name="Lead">The lead of an election, which may have a lease. Null for the other kinds.</param>
     /// <param name="GraceMs">The grace period after a loss, unless the user has set one.</param>
     private sealed record HeldResource(
-        string Description, ulong Token, LockConnection Line, CancellationToken Lost, Hold? Lead = null,
+        string Description, ulong Token, LockConnection LockConnection, CancellationToken Lost, Hold? Lead = null,
         int GraceMs = LostGraceMs);
 }

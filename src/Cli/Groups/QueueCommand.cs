@@ -28,7 +28,7 @@ internal static class QueueCommand
             HelpName = "ORDER",
         };
         order.AcceptOnlyFromAmong("default", "strict", "loose");
-        var program = ExclusiveCommandRunner.Argument("What to run for each message, after '--': 0 finishes it");
+        var program = ExclusiveCommandRunner.CreateCommandArgument("What to run for each message, after '--': 0 finishes it");
         return new Command("queue", "Give each message to one of several workers")
         {
             ClientCommand.Create("put", "Add a message to a queue", [queue, text], (parsed, cluster, stop) =>
@@ -84,16 +84,16 @@ internal static class QueueCommand
     /// Creates the subcommand <c>retry</c> or <c>remove</c>. Each applies to one message, or to all failed ones.
     /// </summary>
     private static Command CreateEditCommand(
-        string verb, string summary, Argument<string> name, bool isRetry, Terminal terminal)
+        string verb, string summary, Argument<string> queueArgument, bool isRetry, Terminal terminal)
     {
         var number = new Argument<string>("NUMBER")
         {
             Description = "That of the message, as 'list' prints it", Arity = ArgumentArity.ZeroOrOne,
         };
         var failed = new Option<bool>("--failed") { Description = "All failed messages instead; prints how many" };
-        return ClientCommand.Create(verb, summary, [name, number], async (parsed, cluster, stop) =>
+        return ClientCommand.Create(verb, summary, [queueArgument, number], async (parsed, cluster, stop) =>
         {
-            var queue = cluster.Queue(parsed.GetRequiredValue(name));
+            var queue = cluster.Queue(parsed.GetRequiredValue(queueArgument));
             var numberText = parsed.GetValue(number);
             var appliesToAllFailed = parsed.GetValue(failed);
             if (appliesToAllFailed && numberText is null)

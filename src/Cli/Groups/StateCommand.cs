@@ -109,7 +109,7 @@ internal static class StateCommand
     {
         var key = new Argument<string>("KEY") { Description = "The whole key, which must not exist" };
         var value = new Argument<string>("VALUE") { Description = "A text" };
-        var program = ExclusiveCommandRunner.Argument("What to run meanwhile, after '--'");
+        var program = ExclusiveCommandRunner.CreateCommandArgument("What to run meanwhile, after '--'");
         var guard = new GuardOptions();
         const string description = "Make an entry that ends with a command, or with its node";
         return ClientCommand.CreateInterruptible(
@@ -169,7 +169,7 @@ internal static class StateCommand
             var keyPrefix = parsed.GetRequiredValue(prefix);
             var knownRevision = parsed.GetValue(after);
             // Whether the reader already has a state to which changes apply: from --after, or from an earlier update.
-            var hasBegun = knownRevision > 0;
+            var hasBaseline = knownRevision > 0;
             // A gap is a range of changes that the cluster no longer keeps.
             var continuesAfterGap = knownRevision is null || parsed.GetValue(resync);
             try
@@ -178,8 +178,8 @@ internal static class StateCommand
                     .WatchAsync(keyPrefix, knownRevision ?? 0, continuesAfterGap, stop))
                 {
                     // A reader that already has a state gets a complete snapshot only if it has missed changes.
-                    PrintUpdate(update, isGap: hasBegun && update.IsWhole, terminal);
-                    hasBegun = true;
+                    PrintUpdate(update, isGap: hasBaseline && update.IsWhole, terminal);
+                    hasBaseline = true;
                 }
             }
             catch (RevisionCompactedException gap)

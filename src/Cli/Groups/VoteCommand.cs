@@ -40,7 +40,7 @@ internal static class VoteCommand
     private static Command CreateJoinCommand(Terminal terminal)
     {
         var group = GroupArgument;
-        var program = ExclusiveCommandRunner.Argument(
+        var program = ExclusiveCommandRunner.CreateCommandArgument(
             $"What to run in each phase, after '--': 0 approves, {ContinueExitCode} wants another phase, all "
             + $"else rejects");
         var weight = CreateNumberOption("--weight", "What the vote counts (default: 1)");
@@ -139,10 +139,10 @@ internal static class VoteCommand
     /// <summary>Runs the voter's command for one phase, and converts its exit code into a vote.</summary>
     private static async Task<Vote> RunVoteCommandAsync(string[] command, VoteAsked request, CancellationToken stop)
     {
-        using var limited = ClientCommand.CreateTimeoutSource(request.Proposal.Limit ?? default, stop);
+        using var phaseTimeout = ClientCommand.CreateTimeoutSource(request.Proposal.Limit ?? default, stop);
         // The number of the request serves as the command's fencing token.
         var exitCode = await ExclusiveCommandRunner.RunAsync(
-            command, request.Number, held: null, limited.Token, ("OCF_PROPOSAL", request.Proposal.Text),
+            command, request.Number, held: null, phaseTimeout.Token, ("OCF_PROPOSAL", request.Proposal.Text),
             ("OCF_STATE", request.Proposal.State ?? ""), ("OCF_PHASE", $"{request.Phase}"),
             ("OCF_APPLICANT", request.Applicant?.Node ?? ""));
         return exitCode switch

@@ -40,9 +40,9 @@ internal sealed partial class CibFile
         Path = path;
         Xml = _convertedText?.Xml ?? PastedText.ExtractXml(text);
         // A file whose root is the configuration element is wrapped in a cib element. It has no status section.
-        var bare = BeforeBareConfiguration().Match(Xml);
-        if (bare.Success) Xml = Xml.Insert(bare.Length, "<cib>") + "</cib>";
-        HasStatus = _convertedText is null && !bare.Success;
+        var bareConfiguration = BeforeBareConfiguration().Match(Xml);
+        if (bareConfiguration.Success) Xml = Xml.Insert(bareConfiguration.Length, "<cib>") + "</cib>";
+        HasStatus = _convertedText is null && !bareConfiguration.Success;
     }
 
     public string Path { get; }
@@ -96,7 +96,7 @@ internal sealed partial class CibFile
     }
 
     /// <summary>Maps a line of the XML to the line of the original file.</summary>
-    public int LineOf(int line) => _convertedText?.WordAt(line)?.Line ?? line;
+    public int GetOriginalLine(int line) => _convertedText?.WordAt(line)?.Line ?? line;
 
     /// <summary>
     /// Imports the configuration together with its companion files: those of Corosync, SBD and Booth. A pcs text may
@@ -106,7 +106,7 @@ internal sealed partial class CibFile
     public ImportedCluster Import()
     {
         // For each file name in a remark, the function that maps its lines back to the original file.
-        var lineMappers = new Dictionary<string, Func<int, int>> { [Path] = LineOf };
+        var lineMappers = new Dictionary<string, Func<int, int>> { [Path] = GetOriginalLine };
         var remarks = Remarks.ToList();
         var corosyncFile = SelectCompanionFile(InputKind.Corosync, _convertedText?.Corosync);
         var sbdFile = SelectCompanionFile(InputKind.Sbd, _convertedText?.Sbd);
@@ -148,10 +148,10 @@ internal sealed partial class CibFile
     /// <summary>
     /// Whether the text lists no nodes. It then extends a cluster whose other resources and devices it does not show.
     /// </summary>
-    public bool IsPart => _convertedText?.IsPartial == true;
+    public bool IsPartial => _convertedText?.IsPartial == true;
 
     /// <summary>Whether the text is a script in which a command that may change the CIB was skipped.</summary>
-    public bool HasLeftOut => _convertedText?.HasSkippedCommands == true;
+    public bool HasSkippedCommands => _convertedText?.HasSkippedCommands == true;
 
     /// <summary>
     /// Returns whether the import assumed the element on that line of the XML, rather than finding it in the file.
@@ -165,7 +165,7 @@ internal sealed partial class CibFile
     /// </summary>
     public bool IsReliable(Finding finding)
     {
-        var isIncomplete = IsPart || HasLeftOut;
+        var isIncomplete = IsPartial || HasSkippedCommands;
         if (isIncomplete && finding is { Kind: "no-fencing", IsError: true }) return false;
         var hasQuorumAssumption =
             _convertedText?.Remarks.Any(each => each is { IsAssumption: true, Impact: ImportImpact.Quorum }) == true;
@@ -179,7 +179,7 @@ internal sealed partial class CibFile
     /// </summary>
     public Finding Locate(Finding finding)
     {
-        if (finding.Kind == "unknown-resource" && (IsPart || HasLeftOut))
+        if (finding.Kind == "unknown-resource" && (IsPartial || HasSkippedCommands))
             finding = finding with { IsError = false, Problem = $"{finding.Problem}, unless it is defined elsewhere" };
         return finding.File == Path && _convertedText?.WordAt(finding.Line) is { } word
             ? finding with { Line = word.Line, Column = word.Column }

@@ -31,7 +31,7 @@ internal static partial class InputFormat
         // A line such as "# pcs resource create" is either a comment, or a command after a root prompt, as guides write
         // it. Drop the candidate that reads it as a command if another candidate shows that '#' begins comments.
         var isHashComment =
-            results.Exists(each => !each.TreatsHashAsPrompt && TreatsHashAsComment(each.Kind, each.Result));
+            results.Exists(each => !each.TreatsHashAsPrompt && ShowsThatHashIsComment(each.Kind, each.Result));
         if (isHashComment) results.RemoveAll(each => each.TreatsHashAsPrompt);
         // The format that finds the most resources wins. Among equals, one that parsed without a mistake wins.
         return results.MaxBy(each => (each.Result.ResourceCount, each.Result.IsParsed)).Kind;
@@ -100,7 +100,7 @@ internal static partial class InputFormat
     /// guides quote it. Guides also quote parts of Corosync's files, and their prose may begin like a statement of crm,
     /// so those formats must have parsed the text or found a resource in it.
     /// </summary>
-    private static bool TreatsHashAsComment(InputKind kind, FormatParseResult result) => kind switch
+    private static bool ShowsThatHashIsComment(InputKind kind, FormatParseResult result) => kind switch
     {
         InputKind.Yaml or InputKind.Unknown => true,
         InputKind.PcsConfig => false,

@@ -26,7 +26,7 @@ internal static class LockCommand
     {
         var name = LockArguments.NameArgument("There is no need to make it first");
         var space = LockArguments.SpaceOption("Take it in this lockspace, which is created if need be");
-        var program = ExclusiveCommandRunner.Argument("What to run with the lock, after '--'");
+        var program = ExclusiveCommandRunner.CreateCommandArgument("What to run with the lock, after '--'");
         var guard = new GuardOptions();
         var mode = new Option<string>("--mode")
         {

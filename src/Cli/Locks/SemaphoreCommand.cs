@@ -17,7 +17,7 @@ internal static class SemaphoreCommand
             if (result.Tokens.Any(token => !IsValidName(token.Value)))
                 result.AddError($"the name of a semaphore has 1 to {LockLimits.Name} bytes, and no '#'");
         });
-        var program = ExclusiveCommandRunner.Argument("What to run with the permit, after '--'");
+        var program = ExclusiveCommandRunner.CreateCommandArgument("What to run with the permit, after '--'");
         var guard = new GuardOptions();
         var limit =
             NumberOption.CreateOptional("--limit", "N", "How many may run at a time", max: HoldPermit.MaxQueueLength);

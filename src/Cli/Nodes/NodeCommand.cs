@@ -75,12 +75,12 @@ internal static class NodeCommand
     /// </summary>
     private static NodeSettings ReadSettings(byte[] bytes, string path)
     {
-        var read = ClusterFileReader.Read(bytes, path);
-        var remarks = read.Diagnostics.Select(
+        var readResult = ClusterFileReader.Read(bytes, path);
+        var remarks = readResult.Diagnostics.Select(
             diagnostic => new SettingsRemark(diagnostic.Severity == Severity.Error, diagnostic.ToString()));
         return new NodeSettings(
-            read.Value?.Cluster, read.Value?.KeyFile ?? "", read.Value?.FormerKeyFile ?? "",
-            read.Value?.Access ?? new AccessOptions(), [.. remarks])
+            readResult.Value?.Cluster, readResult.Value?.KeyFile ?? "", readResult.Value?.FormerKeyFile ?? "",
+            readResult.Value?.Access ?? new AccessOptions(), [.. remarks])
         {
             HasCommandedModes = CommandedModes.FindMarkedModes(Encoding.UTF8.GetString(bytes)).Any(),
         };

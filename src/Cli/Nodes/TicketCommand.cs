@@ -95,11 +95,11 @@ internal static class TicketCommand
             if (isArbitrated) await tickets.ChangeAsync(new(ticket.Owner, isGrant, parsed.GetValue(force)), stop);
             else if (state is null) await cluster.State.RemoveAsync(ticket.Key, stop);
             else await cluster.State.SetAsync(ticket.Key, state, stop);
-            var isAccepted = isArbitrated && parsed.GetValue(noWait);
-            if (isArbitrated && !isAccepted)
+            var isOnlyAccepted = isArbitrated && parsed.GetValue(noWait);
+            if (isArbitrated && !isOnlyAccepted)
                 await AwaitStateAsync(
                     tickets, ticket.Owner, isGrant ? TicketStatus.Granted : TicketStatus.Revoked, stop);
-            terminal.Output.WriteLine($"{label}: {(isAccepted ? "accepted" : "done")}");
+            terminal.Output.WriteLine($"{label}: {(isOnlyAccepted ? "accepted" : "done")}");
         }, ConfirmAsync).With(options);
 
         // Only a revocation needs a check for harmful consequences.

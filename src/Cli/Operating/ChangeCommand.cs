@@ -92,42 +92,42 @@ internal static class ChangeCommand
         // For the report of a dry run: nothing would change, unless the preview of a command below says otherwise.
         terminal.DryRun.WouldChange ??= false;
         ClusterStatus? lastStatus = null;
-        foreach (var each in commands)
+        foreach (var command in commands)
         {
-            var previews = new Previews($"{each}", socket, terminal, stop);
-            var risks = await FindDlmRisksAsync(each, socket, stop);
+            var previews = new Previews($"{command}", socket, terminal, stop);
+            var risks = await FindDlmRisksAsync(command, socket, stop);
             if (isDryRun)
             {
-                var preview = AdjustForOptions(each, await previews.GetAsync(ToPreviewRequest(each)));
+                var preview = AdjustForOptions(command, await previews.GetAsync(ToPreviewRequest(command)));
                 preview = preview with { Consequences = [.. preview.Consequences, .. risks] };
-                Previews.Print($"{each}", preview, terminal);
+                Previews.Print($"{command}", preview, terminal);
                 continue;
             }
 
-            Previews.Confirm($"{each}", risks, terminal);
-            if (MayHarm(each.Action)) await previews.ConfirmIfHarmfulAsync(ToPreviewRequest(each));
+            Previews.Confirm($"{command}", risks, terminal);
+            if (MayHarm(command.Action)) await previews.ConfirmIfHarmfulAsync(ToPreviewRequest(command));
             // A forced promotion gives up data, so always show the loss to the operator first.
-            if (each.Action == OperatorAction.ForcePromote)
+            if (command.Action == OperatorAction.ForcePromote)
                 Previews.Confirm(
-                    $"{each}", ConsequencesOrThrow(each, await previews.GetAsync(ToPreviewRequest(each))), terminal);
+                    $"{command}", ConsequencesOrThrow(command, await previews.GetAsync(ToPreviewRequest(command))), terminal);
             // 'ocf node lock' makes a node leave the cluster. If that is the local node, no status follows.
-            var stopsLocalNode = each.Action == OperatorAction.Lock && await IsLocalNodeAsync(each.Node, socket, stop);
-            var outcome = await RunAsync(each, socket, stop);
-            if (!stopsLocalNode) RequireStatus(each, outcome.Status);
-            PrintOutcome(each, outcome, terminal);
+            var stopsLocalNode = command.Action == OperatorAction.Lock && await IsLocalNodeAsync(command.Node, socket, stop);
+            var outcome = await RunAsync(command, socket, stop);
+            if (!stopsLocalNode) RequireStatus(command, outcome.Status);
+            PrintOutcome(command, outcome, terminal);
             lastStatus = outcome.Status;
             // A move without a target node is sent as a ban. Without a lifetime, the ban stays until it is cleared.
-            var isMoveSentAsBan = each.Action != requested.Action;
-            if (isMoveSentAsBan && each.Lifetime == TimeSpan.Zero)
+            var isMoveSentAsBan = command.Action != requested.Action;
+            if (isMoveSentAsBan && command.Lifetime == TimeSpan.Zero)
                 terminal.Error.WriteLine(
-                    $"warning: {each.Resource} stays off {each.Node}, even if no other node is left, until "
-                    + $"'ocf resource clear {each.Resource}'");
+                    $"warning: {command.Resource} stays off {command.Node}, even if no other node is left, until "
+                    + $"'ocf resource clear {command.Resource}'");
         }
 
         await PacemakerPresence.WarnIfIgnoredAsync(requested, socket, terminal, stop);
         // Judge only the last status, because one command may depend on the next, as when both a group and one of its
         // members are enabled.
-        if (Array.Exists(commands, each => FallsShort(each, lastStatus)))
+        if (Array.Exists(commands, command => IsStateUnreached(command, lastStatus)))
             throw new CommandFailure(
                 ExitCode.NotReached,
                 $"{requested}: the command stays in force, but its state is not reached; see 'ocf status'");
@@ -187,7 +187,7 @@ internal static class ChangeCommand
     /// Returns whether the status shows that the commanded state was not reached. Always false without a status, as for
     /// a command that does not wait, and in the compatibility mode that treats an accepted command as a success.
     /// </summary>
-    private static bool FallsShort(ClusterCommand command, ClusterStatus? after) =>
+    private static bool IsStateUnreached(ClusterCommand command, ClusterStatus? after) =>
         after is not null && !CompatibilityMode.AcceptsUnreachedState
         && !new CommandEffectCheck(after.ToSnapshot().Status, command.ToRequest()).HasTakenEffect;
 
@@ -268,7 +268,7 @@ internal static class ChangeCommand
 
         var result = "nothing to change";
         if (outcome.HasChanged)
-            result = requested.NoWait || FallsShort(requested, outcome.Status) ? "accepted" : "done";
+            result = requested.NoWait || IsStateUnreached(requested, outcome.Status) ? "accepted" : "done";
         // If the cluster chose the target of a switchover, name it.
         if (requested is { Action: OperatorAction.Switchover, Node: null, Resource: { } clone })
         {

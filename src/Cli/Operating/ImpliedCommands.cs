@@ -27,17 +27,17 @@ internal static class ImpliedCommands
         var status = await LocalNode.StatusAsync(socket, stop);
         var id = status.ResolveCloneName(name);
         // A resource outside any group has its own id as its Group, so this is null unless the id names a group member.
-        var member = status.Resources.FirstOrDefault(each => each.Id == id && each.Group != id);
-        if (!appliesToWholeGroup || member is null) return command with { Resource = id };
+        var groupMember = status.Resources.FirstOrDefault(each => each.Id == id && each.Group != id);
+        if (!appliesToWholeGroup || groupMember is null) return command with { Resource = id };
         var otherMembers = string.Join(
-            ", ", from each in status.Resources where each.Group == member.Group && each.Id != id select each.Id);
-        var groupCommand = command with { Resource = member.Group };
+            ", ", from each in status.Resources where each.Group == groupMember.Group && each.Id != id select each.Id);
+        var groupCommand = command with { Resource = groupMember.Group };
         if (otherMembers == "") return groupCommand;
         // Managing an unmanaged group needs confirmation: another administrator may be working on one of its other
         // members, which the cluster would now restart.
-        var isHarmful = command.Action == OperatorAction.Manage && !member.IsManaged && !isDryRun;
+        var isHarmful = command.Action == OperatorAction.Manage && !groupMember.IsManaged && !isDryRun;
         var text =
-            $"{command.Action.ToString().ToLowerInvariant()} the whole group {member.Group}, and so {otherMembers} too";
+            $"{command.Action.ToString().ToLowerInvariant()} the whole group {groupMember.Group}, and so {otherMembers} too";
         if (isHarmful)
             Previews.Confirm($"{command}", [new Consequence(Consequence.Outage, text, IsHarmful: true)], terminal);
         else terminal.Error.WriteLine($"note: {command}: the cluster will {text}");

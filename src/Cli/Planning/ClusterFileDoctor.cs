@@ -143,7 +143,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     private IEnumerable<Finding> CheckTypedModel(IDoctorTools tools) =>
         from found in ClusterDoctor.Examine(cluster, tools)
         let mistake = found.Mistake
-        where found.Kind != NoMonitor.Check.Kind || !IsWatched(mistake.Site.Resource?.Id ?? "")
+        where found.Kind != NoMonitor.Check.Kind || !HasWatchSettings(mistake.Site.Resource?.Id ?? "")
         let place = _places.Locate(mistake.Site)
         select new Finding(
             path, place.Line, place.Column, found.Kind, mistake.IsError, mistake.Problem, mistake.ClusterFileRemedy);
@@ -152,7 +152,7 @@ internal sealed class ClusterFileDoctor(string path, YamlMapping file, ClusterCo
     /// Whether the resource has settings under <c>watch</c>. The typed model lacks these settings, so its warning about
     /// a missing monitor must be dropped for such a resource.
     /// </summary>
-    private bool IsWatched(string id)
+    private bool HasWatchSettings(string id)
     {
         var index = cluster.FindResource(id);
         return index >= 0 && cluster.Resources[index].IsWatched;

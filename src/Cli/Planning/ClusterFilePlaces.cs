@@ -37,8 +37,8 @@ internal sealed class ClusterFilePlaces(YamlMapping file, ClusterConfiguration c
     public YamlMapping? FindResource(string id)
     {
         if (_resources[id].FirstOrDefault() is { } definition) return definition;
-        var group = cluster.FindGroupWith(id);
-        if (group < 0 || cluster.Groups[group].Instance is not { } instance) return null;
+        var groupIndex = cluster.FindGroupWith(id);
+        if (groupIndex < 0 || cluster.Groups[groupIndex].Instance is not { } instance) return null;
         return _resources[instance.Owner.Id].FirstOrDefault();
     }
 

@@ -44,40 +44,40 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
     /// <summary>Returns the input with this result added to the node's operation history and fail count.</summary>
     public SchedulerInput Apply(SchedulerInput input)
     {
-        var record = input.Status.FirstOrDefault(each => each.Name == Node || each.Id == Node)
+        var nodeRecord = input.Status.FirstOrDefault(each => each.Name == Node || each.Id == Node)
             ?? throw new CommandFailure(Cli.ExitCode.NoSuchObject, $"there is no node '{Node}'");
         var definition =
             input.Resources.SelectMany(SelfAndDescendants).FirstOrDefault(each => each.Id == BaseResourceId)
                 ?? throw new CommandFailure(Cli.ExitCode.NoSuchObject, $"there is no resource '{Resource}'");
-        var history = record.Resources.FirstOrDefault(each => each.Id == Resource) ?? new ResourceRecord(
+        var history = nodeRecord.Resources.FirstOrDefault(each => each.Id == Resource) ?? new ResourceRecord(
             Resource, definition.Class, definition.Provider, definition.Type, Container: null, Operations: []);
         // The injected result replaces any earlier one of the same action and interval.
         var otherOperations = history.Operations.Where(IsOtherOperation);
         var injectedOperation = CreateOperationRecord(input.Now, history);
         var updatedHistory = history with { Operations = [.. otherOperations, injectedOperation] };
-        var updatedRecord = record with
+        var updatedNodeRecord = nodeRecord with
         {
-            Resources = [.. record.Resources.Where(each => each.Id != Resource), updatedHistory],
-            Attributes = [CreateFailCountAttributes(input.Now, record), .. record.Attributes],
+            Resources = [.. nodeRecord.Resources.Where(each => each.Id != Resource), updatedHistory],
+            Attributes = [CreateFailCountAttributes(input.Now, nodeRecord), .. nodeRecord.Attributes],
         };
-        return input with { Status = [.. input.Status.Select(each => each == record ? updatedRecord : each)] };
+        return input with { Status = [.. input.Status.Select(each => each == nodeRecord ? updatedNodeRecord : each)] };
     }
 
     /// <summary>Reports this result to a forecast. Throws if the resource does not have the operation.</summary>
     public void Apply(Forecast forecast, ClusterConfiguration cluster)
     {
-        var index = cluster.FindResource(BaseResourceId);
-        if (index < 0)
+        var resourceIndex = cluster.FindResource(BaseResourceId);
+        if (resourceIndex < 0)
             throw new CommandFailure(Cli.ExitCode.Usage, $"'{Resource}' has no agent; name a resource inside it");
         List<AgentAction> actions = [AgentAction.Monitor, AgentAction.Start, AgentAction.Stop];
-        if (cluster.Resources[index].IsPromotable) actions.AddRange(AgentAction.Promote, AgentAction.Demote);
-        if (cluster.Resources[index].AllowsMigration) actions.AddRange(AgentAction.MigrateTo, AgentAction.MigrateFrom);
+        if (cluster.Resources[resourceIndex].IsPromotable) actions.AddRange(AgentAction.Promote, AgentAction.Demote);
+        if (cluster.Resources[resourceIndex].AllowsMigration) actions.AddRange(AgentAction.MigrateTo, AgentAction.MigrateFrom);
         var actionNames = actions.ConvertAll(action => action.Word());
         if (!actionNames.Contains(Task))
             throw new CommandFailure(
                 Cli.ExitCode.Usage, $"'{Task}' is no operation of {Resource}; it has {string.Join(", ", actionNames)}");
         if (cluster.FindNode(Node) is { } node)
-            forecast.InjectResult(index, node, actions[actionNames.IndexOf(Task)], IsProbe, ExitCode);
+            forecast.InjectResult(resourceIndex, node, actions[actionNames.IndexOf(Task)], IsProbe, ExitCode);
     }
 
     private static IEnumerable<ResourceDefinition> SelfAndDescendants(ResourceDefinition definition) =>
@@ -101,10 +101,10 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
     /// Creates the node attributes that record this failure. A failed start sets the fail count to infinity, and any
     /// other failure adds one.
     /// </summary>
-    private AttributeBlock CreateFailCountAttributes(long now, NodeRecord record)
+    private AttributeBlock CreateFailCountAttributes(long now, NodeRecord nodeRecord)
     {
         var id = $"{BaseResourceId}#{Task}_{IntervalMs}";
-        var previousCount = record.Attributes.SelectMany(block => block.Values)
+        var previousCount = nodeRecord.Attributes.SelectMany(block => block.Values)
             .FirstOrDefault(pair => pair.Key == "fail-count-" + id).Value ?? "0";
         // A fail count has the syntax of a score, which Written.Score parses.
         var count = Task == "start"

@@ -213,7 +213,7 @@ internal static class TransitionCommand
                 ? CibReader.Read(file.Xml, time)
                 : CibReader.Read(file.Xml, time, validateStructure: true);
             foreach (var (line, feature) in cib.Unsupported)
-                terminal.Error.WriteLine($"{path}:{file.LineOf(line)}: warning: not supported: {feature}");
+                terminal.Error.WriteLine($"{path}:{file.GetOriginalLine(line)}: warning: not supported: {feature}");
             if (file.HasStatus && cib.Input.Status.Count == 0)
                 terminal.Error.WriteLine($"{path}: note: its status is empty, so only a node of --node-up is online");
             var onlineRecords =

@@ -82,10 +82,10 @@ internal static class StatusCommand
                 // Detect changes in a text without the current time and the ages, which differ at every poll.
                 var devices = status.Details.Devices.Select(each => each with { AnsweredSecondsAgo = null });
                 var details = status.Details with { Devices = [.. devices] };
-                var textWithoutTimes = Render(status with { Details = details }, now: default);
-                if (textWithoutTimes != lastOutput || terminal.IsOutputInteractive)
+                var comparableText = Render(status with { Details = details }, now: default);
+                if (comparableText != lastOutput || terminal.IsOutputInteractive)
                     terminal.Output.Write(clearScreen + Render(status, DateTimeOffset.UtcNow));
-                lastOutput = textWithoutTimes;
+                lastOutput = comparableText;
             }
             catch (CommandFailure failure) when (failure.ExitCode == ExitCode.NotConnected)
             {

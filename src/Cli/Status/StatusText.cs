@@ -83,8 +83,8 @@ internal sealed class StatusText(TextWriter writer, bool showsCounters = false, 
         var allFindings = status.ToSnapshot().Findings;
         // A node's own problem, such as "disk-low" reported by alice, may also be reported by its peers, as
         // "peer-disk-low" with alice as the subject. Collect the code and subject of such duplicates, and drop them.
-        var ownProblems = allFindings.Select(each => ($"peer-{each.Code}", each.Node)).ToHashSet();
-        var findings = allFindings.Where(each => isFull || !ownProblems.Contains((each.Code, each.Subject)));
+        var peerDuplicates = allFindings.Select(each => ($"peer-{each.Code}", each.Node)).ToHashSet();
+        var findings = allFindings.Where(each => isFull || !peerDuplicates.Contains((each.Code, each.Subject)));
         // Group by text. With --full the node is part of the key, so that each node's warning is printed separately.
         foreach (var group in findings.GroupBy(each => (isFull ? each.Node : "", each.Text)))
         {

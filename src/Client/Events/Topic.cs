@@ -191,19 +191,19 @@ public sealed class Topic : ITopic
                 if (response.IsLeaving && subscription.EndsWithNode) yield break;
                 if (response.IsLeaving) break;
                 // A batch has the events of one topic. Place is that topic's index in positions.
-                var i = response.Place;
-                positions[i] = positions[i] with { After = response.Last };
-                missed[i] += response.Lost;
+                var topicIndex = response.Place;
+                positions[topicIndex] = positions[topicIndex] with { After = response.Last };
+                missed[topicIndex] += response.Lost;
                 // An event's Id is the revision that published it.
                 foreach (var next in response.Events.Where(each => each.Id > startRevision))
                 {
                     var (number, text, subject, priority, publisher, node, unixSeconds, id, reference, bytes) = next;
                     DateTimeOffset? time = unixSeconds == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(unixSeconds);
-                    yield return new TopicEvent(number, text, missed[i], subject, priority, publisher, node, time)
+                    yield return new TopicEvent(number, text, missed[topicIndex], subject, priority, publisher, node, time)
                     {
-                        Topic = positions[i].Topic, Id = id, Reference = reference, Binary = bytes,
+                        Topic = positions[topicIndex].Topic, Id = id, Reference = reference, Binary = bytes,
                     };
-                    missed[i] = 0;
+                    missed[topicIndex] = 0;
                 }
             }
 
@@ -270,13 +270,13 @@ public sealed class Topic : ITopic
         TextLimit.Check(cursor, Topics.MaxCursor, "the name of a cursor");
         // A reader's requests need no session, as they are idempotent. A read-only user could not get one.
         var isReading = operation is TopicAct.Open or TopicAct.Bind or TopicAct.Acknowledge;
-        var (outcome, last, _) = await _state.ChangeAsync(
+        var (outcome, resultNumber, _) = await _state.ChangeAsync(
             (session, timeout) =>
                 new UseTopic(_name, operation, cursor, number, Once: "", timeout, _generation, session),
             cancellation, isReading ? SessionScope.None : SessionScope.Cluster).ConfigureAwait(false);
         return outcome == StateOutcome.Done
-            ? last
-            : throw new RequestRefusedException($"'{_name}' has no event {number}; its last one is {last}");
+            ? resultNumber
+            : throw new RequestRefusedException($"'{_name}' has no event {number}; its last one is {resultNumber}");
     }
 }
 

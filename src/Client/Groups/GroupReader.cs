@@ -17,7 +17,7 @@ namespace Ocf.Client;
 internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = true)
 {
     /// <summary>The approximate memory overhead in bytes of an event, or of each member that it lists.</summary>
-    private const int Overhead = 256;
+    private const int OverheadBytes = 256;
 
     /// <summary>The empty set of members, sorted by their ids, as <see cref="FindMember"/> requires.</summary>
     private static readonly ImmutableSortedSet<GroupMember> NoMembers = ImmutableSortedSet<GroupMember>.Empty
@@ -85,10 +85,10 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         _partialState.TrimExcess();
     }
 
-    public static long EstimateSize(GroupEvent groupEvent) => Overhead + groupEvent switch
+    public static long EstimateSize(GroupEvent groupEvent) => OverheadBytes + groupEvent switch
     {
         GroupMessage message => message.Content.Length,
-        GroupMembers members => Overhead * (members.Joined.Count + members.Gone.Count),
+        GroupMembers members => OverheadBytes * (members.Joined.Count + members.Gone.Count),
         GroupTransition transition => IntPtr.Size * transition.Together.Count,
         _ => 0,
     };

@@ -27,11 +27,11 @@ public sealed class Hold : IHold
     private readonly CancellationTokenSource _lost;
 
     // Completed by the answer that grants or ends the request, or with null if the connection ends.
-    private readonly TaskCompletionSource<ClientTold?> _decided =
+    private readonly TaskCompletionSource<ClientTold?> _decision =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     // Completed when the release has finished or timed out.
-    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _releaseFinished = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     // Completed when the node reports that the request waits behind other clients.
     private readonly TaskCompletionSource _queued = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -82,7 +82,7 @@ public sealed class Hold : IHold
         {
             // The first disposal cancels Lost. The work that this stops may dispose the hold too, and that second call
             // must not return while reads still show this client as the holder.
-            await _ended.Task.WaitAsync(ReleaseTimeout, ClientEnvironment.Time)
+            await _releaseFinished.Task.WaitAsync(ReleaseTimeout, ClientEnvironment.Time)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return;
         }
@@ -93,7 +93,7 @@ public sealed class Hold : IHold
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await EndAsync(wasHeld).WaitAsync(ReleaseTimeout, ClientEnvironment.Time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _ended.SetResult();
+        _releaseFinished.SetResult();
     }
 
     /// <summary>Attaches the renewal of a lease to this hold.</summary>
@@ -177,11 +177,11 @@ public sealed class Hold : IHold
     {
         try
         {
-            _call = (await _connection.AskAsync(request, OnAnswer).ConfigureAwait(false)).Number;
+            _call = (await _connection.SendRequestAsync(request, OnAnswer).ConfigureAwait(false)).Number;
             var wasWithdrawn = queueTimeout.CanBeCanceled
                 && await WithdrawOnTimeoutAsync(queueTimeout, cancellation).ConfigureAwait(false);
             if (wasWithdrawn) return false;
-            var decision = await _decided.Task.WaitAsync(cancellation).ConfigureAwait(false);
+            var decision = await _decision.Task.WaitAsync(cancellation).ConfigureAwait(false);
             var answer = Connection.EnsureAccepted(decision)?.Answer;
             if (answer is HoldTold { State: HoldState.Ended } response
                 && GetPermanentRefusal(request, response.Outcome) is { } why)
@@ -203,15 +203,15 @@ public sealed class Hold : IHold
     private async Task<bool> WithdrawOnTimeoutAsync(CancellationToken queueTimeout, CancellationToken cancellation)
     {
         // The timeout applies only after the first answer, so that even a zero wait gets a free permit.
-        await Task.WhenAny(_queued.Task, _decided.Task).WaitAsync(cancellation).ConfigureAwait(false);
+        await Task.WhenAny(_queued.Task, _decision.Task).WaitAsync(cancellation).ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(queueTimeout, cancellation);
-        await ((Task)_decided.Task).WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (_decided.Task.IsCompleted) return false;
+        await ((Task)_decision.Task).WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (_decision.Task.IsCompleted) return false;
         // Dispose here, and not through DisposeAsync: a queued request has an entry although it was never held, and
         // the removal of that entry must be awaited.
         _isDisposed = true;
-        _ended.SetResult();
-        await EndAsync(wasHeld: true).WaitAsync(cancellation).ConfigureAwait(false);
+        _releaseFinished.SetResult();
+        await EndAsync(hasEntry: true).WaitAsync(cancellation).ConfigureAwait(false);
         return true;
     }
 
@@ -227,17 +227,17 @@ public sealed class Hold : IHold
         // Any answer other than "waiting" and "held" means that the hold was refused or has ended.
         if (response?.Answer is not HoldTold { State: HoldState.Held })
             _ = ClientEnvironment.WatchCallbacks(_lost.CancelAsync());
-        _decided.TrySetResult(response);
+        _decision.TrySetResult(response);
     }
 
     /// <summary>Ends the call, and returns the connection to the pool.</summary>
-    /// <param name="wasHeld">Whether this hold has an entry in the replicated state, whose removal is awaited.</param>
-    private async Task EndAsync(bool wasHeld)
+    /// <param name="hasEntry">Whether this hold has an entry in the replicated state, whose removal is awaited.</param>
+    private async Task EndAsync(bool hasEntry)
     {
-        if (wasHeld && _removeEntries is not null)
+        if (hasEntry && _removeEntries is not null)
             await _removeEntries().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await _connection.EndCallAsync(_call).ConfigureAwait(false);
-        if (wasHeld) await WaitForEntryRemovalAsync().ConfigureAwait(false);
+        if (hasEntry) await WaitForEntryRemovalAsync().ConfigureAwait(false);
         _pool.Return(_connection);
         await _renewalLoop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
@@ -250,7 +250,7 @@ public sealed class Hold : IHold
     {
         var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var request = new ReadState(_key, IsPrefix: false, IsNewest: false, IsWatch: true, After: 0);
-        var watch = await _connection.AskAsync(request, OnStateChanged).ConfigureAwait(false);
+        var watch = await _connection.SendRequestAsync(request, OnStateChanged).ConfigureAwait(false);
         await gone.Task.ConfigureAwait(false);
         await _connection.EndCallAsync(watch.Number).ConfigureAwait(false);
 

@@ -23,7 +23,7 @@ internal sealed class LeaveNotice(LockConnection connection) : IAsyncDisposable
     /// </summary>
     public async Task StartAsync(string program, CancellationToken cancellation)
     {
-        var call = await connection.AskAsync(new WatchLeave(program), OnLeaveStep).ConfigureAwait(false);
+        var call = await connection.SendRequestAsync(new WatchLeave(program), OnLeaveStep).ConfigureAwait(false);
         _call = call.Number;
         _ = ApproveValidationStepsAsync();
         await ((Task)call.FirstAnswer).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -47,6 +47,6 @@ internal sealed class LeaveNotice(LockConnection connection) : IAsyncDisposable
     private async Task ApproveValidationStepsAsync()
     {
         await foreach (var step in _validationSteps.Reader.ReadAllAsync().ConfigureAwait(false))
-            await connection.AskAsync(new FinishLeaveStep(_call, step.Number, Veto: "")).ConfigureAwait(false);
+            await connection.SendRequestAsync(new FinishLeaveStep(_call, step.Number, Veto: "")).ConfigureAwait(false);
     }
 }

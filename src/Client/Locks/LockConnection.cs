@@ -62,7 +62,7 @@ internal sealed class LockConnection
     /// <param name="listener">
     /// Receives each answer in order, and null if the connection ends. It must not block.
     /// </param>
-    public async ValueTask<LockCall> AskAsync(ClientRequest request, Action<ClientTold?>? listener = null)
+    public async ValueTask<LockCall> SendRequestAsync(ClientRequest request, Action<ClientTold?>? listener = null)
     {
         await _writeLock.WaitAsync().ConfigureAwait(false);
         var call = new LockCall(++_lastCallNumber, listener) { IsUnknownToOlderNodes = request is Groups.HoldPermit };
@@ -70,7 +70,7 @@ internal sealed class LockConnection
         lock (_calls) isOpen = !_isClosed && _calls.TryAdd(call.Number, call);
         // Borrow the reader before the write, or the answer could wake another thread first.
         var reader = isOpen ? TryBorrowReader(call) : null;
-        var written = SendAsync();
+        var written = WriteAndUnlockAsync();
         if (reader is not null)
         {
             // If the answer comes within a fraction of a millisecond, this runs the receive loop on this thread.
@@ -81,7 +81,7 @@ internal sealed class LockConnection
         await written.ConfigureAwait(false);
         return call;
 
-        async ValueTask SendAsync()
+        async ValueTask WriteAndUnlockAsync()
         {
             try
             {

@@ -148,12 +148,12 @@ public sealed class LockHold : ILockHold
             throw new ArgumentException($"a value has at most {LockLimits.Value} bytes", nameof(value));
         ValidateModeAndFlags(mode, flags);
         var convert = new ConvertLock(Call, mode, wait ?? Timeout.InfiniteTimeSpan, value, (uint)flags);
-        var call = await LockConnection.AskAsync(convert, OnConverted).ConfigureAwait(false);
+        var call = await LockConnection.SendRequestAsync(convert, OnConverted).ConfigureAwait(false);
         _conversion = call;
         // Wait for the answer or the cancellation, without throwing.
         await ((Task)call.FirstAnswer).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // If the caller has cancelled, ask the node to withdraw the conversion. Its answer says which came first.
-        if (!call.FirstAnswer.IsCompleted) await LockConnection.AskAsync(new CancelLock(Call)).ConfigureAwait(false);
+        if (!call.FirstAnswer.IsCompleted) await LockConnection.SendRequestAsync(new CancelLock(Call)).ConfigureAwait(false);
         var outcome = LockCall.GetOutcomeOrThrow(await call.FirstAnswer.ConfigureAwait(false), Name);
         if (outcome == LockOutcome.Cancelled) throw new OperationCanceledException(cancellation);
         var isLost = outcome is LockOutcome.Lost or LockOutcome.Released or LockOutcome.NotFound;
@@ -230,7 +230,7 @@ public sealed class LockHold : ILockHold
     internal async ValueTask<LockOutcome> AcquireAsync(
         LockRequest request, CancellationToken cancellation, TimeSpan? limit = null)
     {
-        var call = await LockConnection.AskAsync(request, OnAnswer).ConfigureAwait(false);
+        var call = await LockConnection.SendRequestAsync(request, OnAnswer).ConfigureAwait(false);
         Call = call.Number;
         try
         {
@@ -279,7 +279,7 @@ public sealed class LockHold : ILockHold
     /// <summary>Sends a release. The answer arrives once the masters have received all releases of this node.</summary>
     private async Task<ClientTold?> SendReleaseAsync(ReleaseScope scope)
     {
-        var call = await LockConnection.AskAsync(new ReleaseLock(Call, scope)).ConfigureAwait(false);
+        var call = await LockConnection.SendRequestAsync(new ReleaseLock(Call, scope)).ConfigureAwait(false);
         return await call.FirstAnswer.ConfigureAwait(false);
     }
 

@@ -120,7 +120,7 @@ public abstract class LockScope : ILockScope
         TextLimit.Check(name, LockLimits.Name, "the name of a lock", nameof(name));
         var connection = await ConnectAsync(TimeSpan.Zero, cancellation).ConfigureAwait(false);
         var call =
-            await connection.AskAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
+            await connection.SendRequestAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
         var response = await call.FirstAnswer.WaitAsync(cancellation).ConfigureAwait(false);
         if (response?.Answer is LocksPurged purged) return purged.Count;
         // Throw the specific error, if the answer has one.
@@ -182,14 +182,14 @@ public abstract class LockScope : ILockScope
         var startedAt = ClientEnvironment.Timestamp;
         // Never time out or cancel an adoption, because that would release the orphan. The node answers it at once.
         var isAdoption = options.Flags.HasFlag(LockFlags.Adopt);
-        var isTimed = wait > TimeSpan.Zero && wait <= TakeLock.MaxPatience && !isAdoption;
+        var hasClientTimeout = wait > TimeSpan.Zero && wait <= TakeLock.MaxPatience && !isAdoption;
         // A child lock must use the connection of its parent.
         var connection = parent?.LockConnection;
         if (connection is null)
         {
             // A node that is known to exist is probably restarting. For an unknown one the socket path may be wrong,
             // which ConnectAsync reports by throwing.
-            connection = isTimed && Link.Node.IsNodeKnown
+            connection = hasClientTimeout && Link.Node.IsNodeKnown
                 ? await TryConnectAsync(wait, cancellation).ConfigureAwait(false)
                 : await ConnectAsync(wait, cancellation).ConfigureAwait(false);
         }
@@ -207,7 +207,7 @@ public abstract class LockScope : ILockScope
             options.Priority, options.Signal);
         var hold = new LockHold(connection, name, options);
         parent?.MayHaveChildren = true;
-        TimeSpan? clientTimeout = isTimed ? wait + TimeoutMargin : null;
+        TimeSpan? clientTimeout = hasClientTimeout ? wait + TimeoutMargin : null;
         var outcome = await hold.AcquireAsync(request, isAdoption ? default : cancellation, clientTimeout)
             .ConfigureAwait(false);
         if (outcome == LockOutcome.Granted) return hold;

@@ -35,9 +35,9 @@ public sealed class XaConnection : IXaResource
             return TryJoinOrResume(xid, how)
                 ?? await _manager.GetRefusalCodeAsync(xid, cancellation).ConfigureAwait(false);
 
-        var work = new XaBranchState();
-        var code = await _manager.BeginAsync(xid, work, cancellation).ConfigureAwait(false);
-        if (code == XaCode.Ok) _active = work;
+        var branchState = new XaBranchState();
+        var code = await _manager.BeginAsync(xid, branchState, cancellation).ConfigureAwait(false);
+        if (code == XaCode.Ok) _active = branchState;
         return code;
     }
 
@@ -94,10 +94,10 @@ public sealed class XaConnection : IXaResource
     public ValueTask DisposeAsync()
     {
         lock (_manager.Gate)
-            foreach (var work in _suspended.Append(_active).OfType<XaBranchState>())
+            foreach (var branchState in _suspended.Append(_active).OfType<XaBranchState>())
             {
-                work.ConnectionCount--;
-                work.IsRollbackOnly = true;
+                branchState.ConnectionCount--;
+                branchState.IsRollbackOnly = true;
             }
         _suspended.Clear();
         _active = null;
@@ -124,16 +124,16 @@ public sealed class XaConnection : IXaResource
         lock (_manager.Gate)
         {
             // Branch is null while another call is beginning or ending the branch in the store.
-            if (_manager.Unprepared.GetValueOrDefault(xid) is not { Branch: not null } work) return null;
+            if (_manager.Unprepared.GetValueOrDefault(xid) is not { Branch: not null } branchState) return null;
             // A branch that this connection has suspended can only be resumed, and any other can only be joined.
-            var isSuspendedHere = _suspended.Contains(work);
+            var isSuspendedHere = _suspended.Contains(branchState);
             var isResume = how == XaStart.Resume;
             if (isSuspendedHere != isResume) return null;
             // End the suspension. The connection is counted again below, unless the branch is rollback-only.
-            if (_suspended.Remove(work)) work.ConnectionCount--;
-            if (work.IsRollbackOnly) return XaCode.RolledBack;
-            work.ConnectionCount++;
-            _active = work;
+            if (_suspended.Remove(branchState)) branchState.ConnectionCount--;
+            if (branchState.IsRollbackOnly) return XaCode.RolledBack;
+            branchState.ConnectionCount++;
+            _active = branchState;
             return XaCode.Ok;
         }
     }
@@ -144,8 +144,8 @@ public sealed class XaConnection : IXaResource
     {
         lock (_manager.Gate)
         {
-            if (!_manager.Unprepared.TryGetValue(xid, out var work)) return null;
-            if (work == _active)
+            if (!_manager.Unprepared.TryGetValue(xid, out var branchState)) return null;
+            if (branchState == _active)
             {
                 _active = null;
             }
@@ -153,14 +153,14 @@ public sealed class XaConnection : IXaResource
             {
                 // A branch that this connection has suspended can be ended, but not suspended again.
                 if (how == XaEnd.Suspend) return null;
-                var wasSuspended = _suspended.Remove(work);
+                var wasSuspended = _suspended.Remove(branchState);
                 if (!wasSuspended) return null;
             }
 
-            work.IsRollbackOnly |= how == XaEnd.Fail;
-            if (how == XaEnd.Suspend && !work.IsRollbackOnly) _suspended.Add(work);
-            else work.ConnectionCount--;
-            return work.IsRollbackOnly ? XaCode.RolledBack : XaCode.Ok;
+            branchState.IsRollbackOnly |= how == XaEnd.Fail;
+            if (how == XaEnd.Suspend && !branchState.IsRollbackOnly) _suspended.Add(branchState);
+            else branchState.ConnectionCount--;
+            return branchState.IsRollbackOnly ? XaCode.RolledBack : XaCode.Ok;
         }
     }
 }

@@ -70,13 +70,13 @@ internal sealed class ConstraintsReader(
     {
         if (values.Diagnostics.HasErrors || ConstraintConflict.FindAll(cluster) is not { Count: > 0 } conflicts) return;
         // A conflict names its constraint by a description, so map each description to its place in the file.
-        var names =
+        var descriptions =
             _orders.Select(ConstraintConflict.Describe).Concat(_colocations.Select(ConstraintConflict.Describe));
-        var places =
-            names.Zip(_orderPlaces.Concat(_colocationPlaces)).ToLookup(each => each.First, each => each.Second);
+        var placesByDescription =
+            descriptions.Zip(_orderPlaces.Concat(_colocationPlaces)).ToLookup(each => each.First, each => each.Second);
         foreach (var each in conflicts.Take(Diagnostics.MaxReported))
             values.Diagnostics.Warning(
-                places[each.Constraint].First(), each.IsCertain ? Codes.Unsatisfiable : Codes.Conflicting,
+                placesByDescription[each.Constraint].First(), each.IsCertain ? Codes.Unsatisfiable : Codes.Conflicting,
                 each.Explain());
     }
 

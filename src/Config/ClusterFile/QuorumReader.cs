@@ -43,19 +43,19 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     {
         // These are the keys by which the messages name the configured witness, and the configured rule. A rule is a
         // witness, the automatic tie-breaker or last-man-standing. Each text is used only if there is such a thing.
-        var witness = options.Device is null ? "'disk'" : "'device'";
+        var witnessKey = options.Device is null ? "'disk'" : "'device'";
         var ruleWithoutWitness = options.AutoTieBreaker is null ? "'last-man-standing'" : "'auto-tie-breaker'";
-        var rule = options.Witness is not null ? witness : ruleWithoutWitness;
+        var ruleKey = options.Witness is not null ? witnessKey : ruleWithoutWitness;
         return options switch
         {
             { TwoNode: true, HasRules: true } => ("two-node",
-                $"gives quorum to both nodes of a split pair, whatever {rule} decides; remove one of the two"),
+                $"gives quorum to both nodes of a split pair, whatever {ruleKey} decides; remove one of the two"),
             { Device: not null, Disk: not null } =>
                 ("disk", "and 'device' could each choose another half; remove one of the two"),
             { Witness: not null, AutoTieBreaker: not null } => ("auto-tie-breaker",
-                $"and {witness} could each choose another half; remove it, and set 'tie-breaker' under {witness}"),
+                $"and {witnessKey} could each choose another half; remove it, and set 'tie-breaker' under {witnessKey}"),
             { Witness: not null, LastManStanding: not null } => ("last-man-standing",
-                $"changes the votes that {witness} counts on; remove one of the two, or use only a 'device' with "
+                $"changes the votes that {witnessKey} counts on; remove one of the two, or use only a 'device' with "
                 + "'algorithm: lms'"),
             { LastManStanding: not null } when members.FirstOrDefault(each => each.Votes > 1) is { } multiVoteNode =>
                 ("last-man-standing",

@@ -118,9 +118,9 @@ internal sealed class ResourcesReader(
     {
         // ReadScores has added opt-in locations under the clone's own id. Replace them with a copy for each instance.
         // They are at the end of the list, because this clone was read last.
-        var first = _optInLocations.FindLastIndex(each => each.Resources[0] != clone.Id) + 1;
-        var cloneLocations = _optInLocations[first..];
-        _optInLocations.RemoveRange(first, cloneLocations.Count);
+        var cloneLocationsStart = _optInLocations.FindLastIndex(each => each.Resources[0] != clone.Id) + 1;
+        var cloneLocations = _optInLocations[cloneLocationsStart..];
+        _optInLocations.RemoveRange(cloneLocationsStart, cloneLocations.Count);
         foreach (var instance in UniqueCloneText.Instances(clone))
         {
             _groups.Add(instance);

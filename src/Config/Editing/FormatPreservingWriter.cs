@@ -42,33 +42,33 @@ internal sealed class FormatPreservingWriter
     {
         var parts = PartsOf(old);
         // The text before the first key, such as "  - ", if this mapping is an item of a list; otherwise empty.
-        var dash = old is YamlMapping ? RemoveDash(parts[0].Place) : "";
-        int[] starts = [.. parts.Select(FindFirstLine)];
+        var dashPrefix = old is YamlMapping ? RemoveDash(parts[0].Place) : "";
+        int[] partStarts = [.. parts.Select(FindFirstLine)];
         var endOfParts = end;
         // Comments after the last part belong to no part, and stay below anything that is added.
         while (IsComment(endOfParts - 1) || _originalLines[endOfParts - 1].Trim() == "") endOfParts--;
         // Comments above a dash belong to the whole item, and not to its first key.
-        if (dash != "") starts[0] = parts[0].Place.Line - 1;
-        CopyLines(start, starts[0]);
+        if (dashPrefix != "") partStarts[0] = parts[0].Place.Line - 1;
+        CopyLines(start, partStarts[0]);
         var outputStart = _outputLines.Count;
         foreach (var part in PartsOf(changed))
         {
             var oldIndex = parts.FindIndex(each => each.Place == part.Place);
             if (oldIndex < 0)
             {
-                WriteNew(old, part, GetPartIndent(starts[0], old));
+                WriteNew(old, part, GetPartIndent(partStarts[0], old));
                 continue;
             }
 
             // A part's lines end where the next part begins.
-            var partEnd = oldIndex + 1 < starts.Length ? starts[oldIndex + 1] : endOfParts;
-            WritePart(old, parts[oldIndex], part, starts[oldIndex], partEnd);
+            var partEnd = oldIndex + 1 < partStarts.Length ? partStarts[oldIndex + 1] : endOfParts;
+            WritePart(old, parts[oldIndex], part, partStarts[oldIndex], partEnd);
         }
 
         // Put the removed dash back, on the first line that is neither blank nor a comment.
         var firstContentLine = _outputLines.FindIndex(outputStart, line => line.TrimStart() is [not '#', ..]);
         if (firstContentLine >= 0)
-            _outputLines[firstContentLine] = dash + _outputLines[firstContentLine][dash.Length..];
+            _outputLines[firstContentLine] = dashPrefix + _outputLines[firstContentLine][dashPrefix.Length..];
         CopyLines(endOfParts, end);
     }
 

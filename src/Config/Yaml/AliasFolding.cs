@@ -51,21 +51,21 @@ internal sealed class AliasFolding
     /// </summary>
     private List<YamlEntry>? TryRestoreMerge(YamlMapping mapping)
     {
-        if (mapping.Merge is not { } merge) return null;
-        var sources = ResolveMergeSources(merge.Value);
-        if (MergeKey.EntriesOf(sources) is not { } merged) return null;
-        var mergedValues = merged.ToDictionary(each => each.Key.Value, each => each.Value);
-        var candidates = mapping.Entries.Append(merge with { Value = sources });
+        if (mapping.Merge is not { } mergeKeyEntry) return null;
+        var sources = ResolveMergeSources(mergeKeyEntry.Value);
+        if (MergeKey.EntriesOf(sources) is not { } inheritedEntries) return null;
+        var inheritedValues = inheritedEntries.ToDictionary(each => each.Key.Value, each => each.Value);
+        var candidates = mapping.Entries.Append(mergeKeyEntry with { Value = sources });
         var entriesToWrite = SortInTextOrder(candidates.Where(each => !IsStillInherited(each))).ToList();
 
         // Check that reading these entries back gives the same keys in the same order.
-        var entriesReadBack = entriesToWrite.SelectMany(each => each.Key.IsMergeKey ? merged : [each]);
+        var entriesReadBack = entriesToWrite.SelectMany(each => each.Key.IsMergeKey ? inheritedEntries : [each]);
         var keysReadBack = entriesReadBack.Select(each => each.Key.Value).Distinct();
         return keysReadBack.SequenceEqual(mapping.Entries.Select(each => each.Key.Value)) ? entriesToWrite : null;
 
         // Whether the entry came through the merge key, and the merge still gives it the same value.
         bool IsStillInherited(YamlEntry entry) => entry.IsMerged
-            && mergedValues.TryGetValue(entry.Key.Value, out var value) && value.ContentEquals(entry.Value);
+            && inheritedValues.TryGetValue(entry.Key.Value, out var value) && value.ContentEquals(entry.Value);
     }
 
     /// <summary>

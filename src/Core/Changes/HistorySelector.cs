@@ -19,7 +19,7 @@ internal sealed class HistorySelector(ChangeContext context)
     private readonly EvidenceWriter _evidenceWriter = new(context);
 
     // What the node found at its start, such as its evidence, and the protocol levels that it supports (Speaks).
-    private Started _started = new(Incarnation: 0, Records: []);
+    private Started _startState = new(Incarnation: 0, Records: []);
 
     // Whether the node started with a stored history, or has had quorum as a member since.
     private bool _hasHistory;
@@ -47,7 +47,7 @@ internal sealed class HistorySelector(ChangeContext context)
     /// to serve this node's.
     /// </summary>
     private bool MustYieldToRival =>
-        context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_started.HasStoodDown;
+        context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_startState.HasStoodDown;
 
     public void Step(in Input input, Effects effects)
     {
@@ -76,7 +76,7 @@ internal sealed class HistorySelector(ChangeContext context)
             case RivalsChanged:
                 UpdateYieldTimer(effects);
                 return;
-            case NewerGenerationSeen { Generation: var next } when _started.Speaks.Contains(FeatureLevel.Generations):
+            case NewerGenerationSeen { Generation: var next } when _startState.Speaks.Contains(FeatureLevel.Generations):
                 if (ChooseRoleIn(next) is { } role) EnterGeneration(next, role, effects);
                 return;
             case RivalsGone:
@@ -115,7 +115,7 @@ internal sealed class HistorySelector(ChangeContext context)
 
     private void OnStarted(Started started, Effects effects)
     {
-        _started = started with { Records = [] };
+        _startState = started with { Records = [] };
         _hasHistory = started.History is { IsNew: false };
         if (started is { Cluster: { } storedCluster, HasStoodDown: false }) UpdateEvidence(storedCluster, effects);
     }
@@ -124,7 +124,7 @@ internal sealed class HistorySelector(ChangeContext context)
     {
         effects.Raise(new RevisionProgress(
             $"change {context.Revision} in the cluster file is of another history than that of "
-            + $"{context.LastNameOf(peer.Node)}, so this node drops it", IsError: true));
+            + $"{context.GetLastKnownName(peer.Node)}, so this node drops it", IsError: true));
         _evidenceWriter.StartWrite(new Evidence(peer.Cluster, context.GenerationNumber), dropsRevision: true, effects);
     }
 
@@ -154,7 +154,7 @@ internal sealed class HistorySelector(ChangeContext context)
     {
         var hasRevisionButNoCluster = context is { Cluster: null, Revision: > 0 };
         return !_hasDroppedRevision && hasRevisionButNoCluster
-            && _started.HasLeftoverClusterFile && _started.IsEvidenceForeignTo(cluster);
+            && _startState.HasLeftoverClusterFile && _startState.IsEvidenceForeignTo(cluster);
     }
 
     /// <summary>
@@ -163,9 +163,9 @@ internal sealed class HistorySelector(ChangeContext context)
     /// </summary>
     private void UpdateEvidence(ClusterIdentity cluster, Effects effects)
     {
-        var previousClusterId = _started.Evidence.Cluster;
+        var previousClusterId = _startState.Evidence.Cluster;
         var evidence = new Evidence(cluster.Id, context.GenerationNumber);
-        if (evidence == _started.Evidence) return;
+        if (evidence == _startState.Evidence) return;
         _evidenceWriter.StartWrite(evidence, dropsRevision: false, effects);
         // IsOriginal means that the cluster got its id when it was founded. An id of zero means no earlier cluster.
         var wasInOtherCluster = previousClusterId != 0 && previousClusterId != cluster.Id;
@@ -201,7 +201,7 @@ internal sealed class HistorySelector(ChangeContext context)
     private void EnterGeneration(ClusterGeneration next, GenerationRole role, Effects effects)
     {
         // Omit the fields of a protocol level that this node does not support.
-        if (!_started.Speaks.Contains(FeatureLevel.Ancestry)) next = next with { Ancestors = [], Date = 0 };
+        if (!_startState.Speaks.Contains(FeatureLevel.Ancestry)) next = next with { Ancestors = [], Date = 0 };
         effects.Write(new GenerationRecord(next with { Role = role }));
         EndIncarnation(
             role == GenerationRole.StoodDown
@@ -231,7 +231,7 @@ internal sealed class HistorySelector(ChangeContext context)
             effects.Delete(new RecordRange(GenerationRecord.Wire.Tag, First: 0, Last: 0));
             EndIncarnation("joins the cluster that runs, instead of one that was restored", effects);
         }
-        else if (Math.Max(_started.Level, context.Level) >= FeatureLevel.Identity && !context.IsRemote)
+        else if (Math.Max(_startState.Level, context.Level) >= FeatureLevel.Identity && !context.IsRemote)
         {
             effects.Write(new YieldRecord(context.GenerationNumber, context.Rivals.Serving));
             EndIncarnation("stands down, because other nodes run the cluster with an unrelated history", effects);

@@ -39,18 +39,18 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     private Instant _avoidanceSuspendedUntil;
 
     // Zero while the timer is not running.
-    private long _checkTimerId;
+    private long _lagCheckTimerId;
 
     /// <summary>The last report on the peers that this node hears, and their heartbeats; null at first.</summary>
     public Connectivity? Connectivity { get; set; }
 
-    public NodeSet Nodes => _lags.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
+    public NodeSet LaggingNodes => _lags.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
 
     public IEnumerable<Finding> Findings =>
         from lag in _lags
         select lag.Node == context.Self
             ? OwnLagFinding.Of($"{lag.Report.Revision}", lag.Report.Why)
-            : PeerLagFinding.About(context.LastNameOf(lag.Node), $"{lag.Report.Revision}", lag.Report.Why);
+            : PeerLagFinding.About(context.GetLastKnownName(lag.Node), $"{lag.Report.Revision}", lag.Report.Why);
 
     /// <summary>Records a node's report. A report without a reason means that the node no longer lags.</summary>
     public void RecordReport(Instant now, NodeId node, RevisionFailed report)
@@ -68,11 +68,11 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     public void StartTimerIfNeeded(Instant now, Effects effects)
     {
         if (follower.PendingFileCallId != _fileCall.Id) _fileCall = (follower.PendingFileCallId, now);
-        if (_checkTimerId != 0) return;
+        if (_lagCheckTimerId != 0) return;
         var isIdle = _fileCall.Id == 0 && _lags.Count == 0 && _avoidedNodes.IsEmpty && follower.FailureReason is null;
         if (isIdle) return;
-        _checkTimerId = context.NextId();
-        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_checkTimerId));
+        _lagCheckTimerId = context.NextId();
+        effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_lagCheckTimerId));
     }
 
     /// <summary>
@@ -81,8 +81,8 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     /// <returns>False if the timer does not belong to this class.</returns>
     public bool TryHandleTimer(Instant now, ChangeTimer timer, Effects effects)
     {
-        if (timer.Id != _checkTimerId) return false;
-        _checkTimerId = 0;
+        if (timer.Id != _lagCheckTimerId) return false;
+        _lagCheckTimerId = 0;
         var cluster = context.Configuration;
         var isFileCallHung = _fileCall.Id != 0 && now - _fileCall.Since > cluster.Timing.Token + CallTimeout;
         var ownReport = new RevisionFailed(
@@ -90,7 +90,7 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
             isFileCallHung ? "the access to its cluster file or key hangs" : follower.FailureReason ?? "");
         var peersSupportReports = context.Level >= FeatureLevel.MemberTrials;
         // A node that has just caught up sends one report without a reason, which withdraws its earlier ones.
-        var isOrWasLagging = ownReport.Why != "" || Nodes.Contains(context.Self);
+        var isOrWasLagging = ownReport.Why != "" || LaggingNodes.Contains(context.Self);
         if (peersSupportReports && isOrWasLagging)
             effects.Send(cluster.AllNodes - context.Self, ownReport);
         RecordReport(now, context.Self, ownReport);
@@ -108,7 +108,7 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     {
         var token = context.Configuration.Timing.Token;
         var avoided = NodeSet.Empty;
-        var areAllLagging = Nodes.Contains(context.PresentNodes);
+        var areAllLagging = LaggingNodes.Contains(context.PresentNodes);
         // The suspension gives every node time for one more attempt at the revision.
         if (context.IsQuorate && areAllLagging)
             _avoidanceSuspendedUntil = now + RevisionFollower.RetryInterval + token + CallTimeout;
@@ -132,7 +132,7 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
         if (Connectivity is not { } connectivity) return true;
         var heardNodes = connectivity.Hears + context.Self;
         if (!heardNodes.Contains(lagging)) return true;
-        var others = (context.PresentNodes - Nodes) & heardNodes;
+        var others = (context.PresentNodes - LaggingNodes) & heardNodes;
         // Said holds each node's last heartbeat, which carries the hash of its settings.
         var laggingHash = connectivity.Said[lagging.Index].Configuration;
         var nodesAhead = others.Where(node => connectivity.Said[node.Index].Configuration != laggingHash);

@@ -35,7 +35,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private readonly LaggingNodeTracker _lagTracker;
     private readonly ConfigurationSplitHandover _handover;
     private readonly NodeStageTracker _stages;
-    private readonly LocalStageTracker _ownStage;
+    private readonly LocalStageTracker _localStage;
     private readonly Tombstones _tombstones;
     private readonly ResourceStartHold _startHold;
     private readonly StrangerAdmission _unknownPeers;
@@ -67,7 +67,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         _lagTracker = new LaggingNodeTracker(context, _follower);
         _handover = new ConfigurationSplitHandover(context, _follower);
         _stages = new NodeStageTracker(context, _follower);
-        _ownStage = new LocalStageTracker(context, _follower, _stages);
+        _localStage = new LocalStageTracker(context, _follower, _stages);
         _tombstones = new Tombstones(context, _follower, _stages);
         _startHold = new ResourceStartHold(context, _follower, _stages);
         _unknownPeers = new StrangerAdmission(context, _stages, _removalGuard);
@@ -164,10 +164,10 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         _procedureRequests.Step(input, effects);
         _cancellationRequests.Step(input, effects);
         _stages.NodeBeingRemoved = _procedureDriver.NodeBeingRemoved;
-        _ownStage.IsBeingRemoved =
+        _localStage.IsBeingRemoved =
             _procedureDriver.NodeBeingRemoved == _context.Self && _context.PresentNodes.Count > 1;
         _stages.Step(input, effects);
-        _ownStage.Step(input, effects);
+        _localStage.Step(input, effects);
         _tombstones.Step(input, effects);
         _startHold.Step(input, effects);
         _unknownPeers.Step(input, effects);
@@ -179,7 +179,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
                 _removalGuard.Step(new Input(input.Now, heard.Node, heard.Message), effects);
                 break;
             case ComponentCommandDone or ClusterEntriesChanged or OutsiderHeard when !HasPendingWork:
-                if (!OnEventWhileIdle(input.Now, effects)) return;
+                if (!AdvanceWhileIdleAndCheckNeedsFile(input.Now, effects)) return;
                 break;
             case PeerDiffers:
             case DefinitionsStored: // Heard only so that this component's later effects wait for that write.
@@ -248,7 +248,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     /// procedure is pending. Returns true if the full <c>Advance</c> must run nevertheless, because the tombstones (the
     /// entries of removed nodes) need the running file and it has not been read yet.
     /// </summary>
-    private bool OnEventWhileIdle(Instant now, Effects effects)
+    private bool AdvanceWhileIdleAndCheckNeedsFile(Instant now, Effects effects)
     {
         AdvanceWhileIdle(now, effects);
         return _follower.RunningFile is null && _tombstones.NeedsFile;
@@ -282,8 +282,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private void OnChangeTimer(Instant now, ChangeTimer timer, Effects effects)
     {
         var isLagTimer = _lagTracker.TryHandleTimer(now, timer, effects);
-        if (isLagTimer) _handover.LeaveIfOnLosingSide(now, _lagTracker.Nodes, effects);
-        else OnTimer(timer.Id, effects);
+        if (isLagTimer) _handover.LeaveIfOnLosingSide(now, _lagTracker.LaggingNodes, effects);
+        else OnFollowerOrReadTimer(timer.Id, effects);
     }
 
     private void AdvanceTombstonesAndStartHold(Instant now, Effects effects)
@@ -350,7 +350,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         for (var i = 0; i < parts.Count; i++) effects.Answer(preview.Call, parts[i], isLast: i == parts.Count - 1);
     }
 
-    private void OnTimer(long id, Effects effects)
+    private void OnFollowerOrReadTimer(long id, Effects effects)
     {
         _follower.OnTimer(id, effects);
         if (_pendingReads.FindIndex(each => each.Timer == id) is >= 0 and var readIndex)

@@ -25,7 +25,7 @@ namespace Ocf.Events;
 /// <param name="nodes">Tracks the liveness of the nodes, and words it as announcements.</param>
 internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders topics, NodeAnnouncements nodes)
 {
-    private const int MaxViews = 64;
+    private const int MaxRecentViews = 64;
 
     /// <summary>The maximum number of commands in flight, which leaves room for the commands of clients.</summary>
     private const int MaxInFlight = 64;
@@ -168,7 +168,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         foreach (var remote in view.Remotes)
             remotes += (remotes == "" ? " remotes=" : ",") + node.Configuration.NameOf(remote);
         _recentViews.Add((view.Id, new(Topics.Membership, "view", $"view={view.Id} members={members}{remotes}")));
-        if (_recentViews.Count > MaxViews) _recentViews.RemoveAt(0);
+        if (_recentViews.Count > MaxRecentViews) _recentViews.RemoveAt(0);
         Invalidate();
     }
 

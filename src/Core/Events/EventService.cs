@@ -234,7 +234,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, error));
                 break;
             case PublishEvent publish:
-                SubmitEvent(publish, effects);
+                SubmitClientEvent(publish, effects);
                 break;
             case UseTopic use:
                 var topicCall = new TopicCall(use.Act, use.Cursor, use.Number, Now: 0, use.Generation);
@@ -248,7 +248,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     }
 
     /// <summary>Submits a client's event to the replicated state, which then answers the client.</summary>
-    private void SubmitEvent(PublishEvent publish, Effects effects)
+    private void SubmitClientEvent(PublishEvent publish, Effects effects)
     {
         // Add two seconds, because the date and the retention are both truncated and the event must not expire early.
         // Zero means that it never expires.

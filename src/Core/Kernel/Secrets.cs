@@ -67,14 +67,14 @@ internal static class Secrets
     public static string Mask(string text, string mask = MaskText)
     {
         var masked = new StringBuilder();
-        var end = 0;
+        var copiedUpTo = 0;
         foreach (var secret in FindPasswordRanges(text))
         {
-            masked.Append(text[end..secret.Start]).Append(mask);
-            end = secret.End.Value;
+            masked.Append(text[copiedUpTo..secret.Start]).Append(mask);
+            copiedUpTo = secret.End.Value;
         }
 
-        return end == 0 ? text : masked.Append(text[end..]).ToString();
+        return copiedUpTo == 0 ? text : masked.Append(text[copiedUpTo..]).ToString();
     }
 
     /// <summary>

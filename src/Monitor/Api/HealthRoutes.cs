@@ -114,13 +114,13 @@ internal static class HealthRoutes
     {
         // A group whose last members are disabled is complete without them.
         if (members.Exists(each => !each.IsDisabled)) members.RemoveAll(each => each.IsDisabled);
-        if (members.Find(each => !LocalStateOf(each).IsRunning()) is { } down)
-            return $"{down.Id} is {LocalStateOf(down)}";
-        var primary = members.FindLast(each => LocalStateOf(each) == ResourceState.Promoted);
-        if (primary is not null && !HasQuorum(status)) return $"{primary.Id} is Promoted without quorum";
-        if (primary is not null && role == Unpromoted) return $"{primary.Id} is Promoted";
+        if (members.Find(each => !LocalStateOf(each).IsRunning()) is { } stoppedMember)
+            return $"{stoppedMember.Id} is {LocalStateOf(stoppedMember)}";
+        var lastPromotedMember = members.FindLast(each => LocalStateOf(each) == ResourceState.Promoted);
+        if (lastPromotedMember is not null && !HasQuorum(status)) return $"{lastPromotedMember.Id} is Promoted without quorum";
+        if (lastPromotedMember is not null && role == Unpromoted) return $"{lastPromotedMember.Id} is Promoted";
         // The last member is promoted last and demoted first, so the whole group is promoted only if that member is.
-        var isWholeGroupPromoted = primary == members[^1];
+        var isWholeGroupPromoted = lastPromotedMember == members[^1];
         return role == Promoted && !isWholeGroupPromoted ? $"{members[^1].Id} is Unpromoted" : null;
 
         ResourceState LocalStateOf(ResourceSummary resource) => resource.Instances

@@ -83,8 +83,8 @@ internal static class SnapshotReader
         // list is not empty when there is no candidate.
         var requestedIds = candidateIds?.Union([""]).ToArray();
         // Ask for everything if all ids are wanted, or if they are too many for one request.
-        string[] only = requestedIds is { Length: <= GetStatus.MaxSelectedIds } ? requestedIds : [];
-        var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, Explain: "", only);
+        string[] selectedIds = requestedIds is { Length: <= GetStatus.MaxSelectedIds } ? requestedIds : [];
+        var request = new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout, Explain: "", selectedIds);
         for (var attempt = 1; ; attempt++)
         {
             var status = await ClusterStatus.GetAsync(cluster, request, cancellation);
@@ -152,8 +152,8 @@ internal static class SnapshotReader
         {
             // Find the last action that placed the resource on the node of its primary or, failing that, on any node
             // where it runs. Without a primary the name is null, and matches no action.
-            var primary = resource.Instances.FirstOrDefault(each => each.State == ResourceState.Promoted).Node;
-            var placement = placements[resource.Id].LastOrDefault(each => each.Node == primary)
+            var primaryNode = resource.Instances.FirstOrDefault(each => each.State == ResourceState.Promoted).Node;
+            var placement = placements[resource.Id].LastOrDefault(each => each.Node == primaryNode)
                 ?? placements[resource.Id].LastOrDefault(each => resource.RunsOn.Contains(each.Node));
             if (resource.Obstacle != "") reasons[resource.Id] = resource.Obstacle;
             else if (!resource.IsManaged) reasons[resource.Id] = "the cluster does not manage it";

@@ -30,7 +30,7 @@ internal sealed class JobSubmission(RankCommand command, int? ranks, string[]? n
         var job = new MpiJob(id, firstView.Members[0].Id, secret, size, [.. hosts.Take(size)], command);
         var entry = new HoldEntry(MpiJob.JobKeyPrefix + id, job.ToJson(), IsExclusive: false);
         TextLimit.Check(entry.Value, StateLimits.Value, "the job with its arguments and variables");
-        await using var hold = await Hold.AcquireAsync(cluster.ElectionLines, entry, startTimeout.Token);
+        await using var hold = await Hold.AcquireAsync(cluster.HoldConnections, entry, startTimeout.Token);
         return await new JobRunner(group, job).RunAsync(cluster, startTimeout.Token, hold.Lost, stop);
     }
 

@@ -45,7 +45,7 @@ internal sealed class MpiLauncher(Cluster cluster, string? socket, RankUser user
     {
         var node = (await cluster.GetMembershipAsync()).Node;
         var registration = new HoldEntry(MpiJob.LauncherKeyPrefix + node, MpiJob.ProtocolVersion, IsExclusive: false);
-        await using var hold = await Hold.AcquireAsync(cluster.ElectionLines, registration, CancellationToken.None);
+        await using var hold = await Hold.AcquireAsync(cluster.HoldConnections, registration, CancellationToken.None);
         Log($"{node} runs MPI ranks as {user.Name}");
         try
         {

@@ -167,7 +167,7 @@ internal abstract class CorosyncHandle : IDisposable
     {
         var isSingle = mode is DispatchMode.One or DispatchMode.OneNonblocking;
         if (!isSingle && mode is not (DispatchMode.All or DispatchMode.Blocking)) return CsError.InvalidParam;
-        var wasReadable = false;
+        var wasReadableAtStart = false;
         for (var reads = 0L; ; reads++)
         {
             bool hasRead;
@@ -175,7 +175,7 @@ internal abstract class CorosyncHandle : IDisposable
             {
                 // Queued callbacks count like data that has just been read: in both cases there may be more to do.
                 hasRead = _pendingCallbacks.Count > 0 || Receive();
-                if (reads == 0) wasReadable = _socket.IsHeld;
+                if (reads == 0) wasReadableAtStart = _socket.IsHeld;
             }
 
             var hasRunCallback = RunPending(isSingle);
@@ -186,7 +186,7 @@ internal abstract class CorosyncHandle : IDisposable
             // There is nothing to run and nothing to read, and mode One would normally block now. But a client with a
             // main loop dispatches in that mode whenever the descriptor is readable, and not every answer yields a
             // callback. Blocking would stall its loop, so return, unless a callback is known to follow.
-            var isCalledByMainLoop = mode == DispatchMode.One && _isPolled && wasReadable;
+            var isCalledByMainLoop = mode == DispatchMode.One && _isPolled && wasReadableAtStart;
             if (isCalledByMainLoop && !IsCallbackImminent) break;
             if (mode == DispatchMode.OneNonblocking) return CsError.TryAgain;
             _socket.Poll(Timeout.Infinite);

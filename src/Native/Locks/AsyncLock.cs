@@ -82,7 +82,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     public void Convert(LockOperation operation)
     {
         lockspace.ThrowIfFailed();
-        CheckIdle(operation);
+        ThrowUnlessAllowed(operation);
         var becomesPersistent = operation.Flags.HasFlag(LockFlags.Persistent) && !_isPersistent;
         if (becomesPersistent && Grant?.Mode != LockMode.Null)
             throw CreateError(Errno.ENOTSUP, "only a new lock, or one in mode NL, can become persistent");
@@ -108,7 +108,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     {
         if (lockspace.Failure is not null) Abandon();
         lockspace.ThrowIfFailed();
-        if (operation.ChangesValue) CheckIdle(operation);
+        if (operation.ChangesValue) ThrowUnlessAllowed(operation);
         IsEnding = true;
         CompleteOperation(CreateError(Errno.ECANCELED, "the lock was released"));
         BeginOperation(operation);
@@ -146,7 +146,7 @@ internal sealed class AsyncLock(LockspaceClient lockspace, string name, string o
     }
 
     /// <summary>Throws if the lock is busy, or if the operation would change the value without permission.</summary>
-    private void CheckIdle(LockOperation operation)
+    private void ThrowUnlessAllowed(LockOperation operation)
     {
         if (IsPending || IsEnding) throw CreateError(Errno.EBUSY, "an earlier request has not completed");
         if (operation.ChangesValue && !MayWriteValue(operation.Mode))

@@ -122,13 +122,13 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         options.FindAll(each => each.Key is not ("expire" or "acquire-after" or "renewal-freq")).ForEach(ReportIgnored);
         // The cluster as it will be if the ticket is accepted: arbiters support neither 'freeze' nor 'fence' as the
         // loss policy, so those become 'stop'.
-        var next = _cluster with
+        var updatedCluster = _cluster with
         {
             Tickets = [.. _cluster.Tickets
                 .Select(each => HasUnsupportedLossPolicy(each) ? each with { LossPolicy = "stop" } : each)],
         };
         var oneSecond = TimeSpan.FromSeconds(1);
-        var handoverTime = 2 * (next.Timing.Token + next.Timing.Consensus);
+        var handoverTime = 2 * (updatedCluster.Timing.Token + updatedCluster.Timing.Consensus);
         // The default of 'renewal-freq' is half of 'expire' as written, and the minimum of 'expire' depends on it in
         // turn. So 'expire' is read twice, first without a minimum.
         var writtenExpire = ReadTime("expire", DefaultExpire, minimum: default, reason: "");
@@ -146,10 +146,10 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
             AddRemark(
                 name, Fencing, $"loss-policy={each.LossPolicy} of '{each.Id}' became 'stop': arbiters rely on that");
         var acquireAfter = ReadTime(
-            "acquire-after", defaultValue: default, TicketsText.GetMinAcquireAfter(ticket, next).Time,
+            "acquire-after", defaultValue: default, TicketsText.GetMinAcquireAfter(ticket, updatedCluster).Time,
             "a site may need that long to stop the resources; use the longest value at all sites");
         _cluster =
-            next with { ArbitratedTickets = [.. next.ArbitratedTickets, ticket with { AcquireAfter = acquireAfter }] };
+            updatedCluster with { ArbitratedTickets = [.. updatedCluster.ArbitratedTickets, ticket with { AcquireAfter = acquireAfter }] };
 
         bool HasUnsupportedLossPolicy(TicketConstraint each) =>
             each.Ticket == name.Value && each.LossPolicy is "freeze" or TicketConstraint.Fences;

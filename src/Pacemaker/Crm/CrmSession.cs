@@ -47,7 +47,7 @@ internal static partial class CrmSession
             else if (ShellCommandPattern().IsMatch(line))
             {
                 while (first + 1 < lines.Length && EndsWithBackslash(lines[first])) first++;
-                first = ShellLexer.LastLineOfDocument(lines, first);
+                first = ShellLexer.FindLastLineOfDocument(lines, first);
                 followsProse = false;
             }
             else if (!NonProsePattern().IsMatch(line)) followsProse = true;

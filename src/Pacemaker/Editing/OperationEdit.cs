@@ -76,7 +76,7 @@ internal sealed class OperationEdit(
         var merged = change == OperationChange.Remove
             ? commandOperations
             : Merge(ToOperationElements(previous), commandOperations, previous);
-        var updated = KeepUntouched(Import(previous, merged), previous, commandOperations);
+        var updated = KeepUntouched(ImportOperations(previous, merged), previous, commandOperations);
 
         entry = WithTimes(entry, mentionedKeys, updated, inFile);
         entry = WithWatch(entry, updated, inFile);
@@ -271,7 +271,7 @@ internal sealed class OperationEdit(
     /// Runs the operations through the import, and returns the resulting resource. A later command may make the
     /// resource promotable, so no operation is dropped as unused.
     /// </summary>
-    private Resource Import(Resource resource, List<XElement> operations)
+    private Resource ImportOperations(Resource resource, List<XElement> operations)
     {
         // Build a minimal CIB in which a dummy resource has these operations.
         var configuration = CibText.NewConfiguration();

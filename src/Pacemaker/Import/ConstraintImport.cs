@@ -116,10 +116,10 @@ internal sealed class ConstraintImport(
         var node = location.Rules is [{ Conditions: [AttributeCondition("#uname", "eq", var name, _, _)] }]
             ? name
             : location.Node;
-        var isLoss = isBan && !(targets - nodes.FindAll([node])).IsEmpty;
+        var isBanLost = isBan && !(targets - nodes.FindAll([node])).IsEmpty;
         ReportOmitted(
             location.Id, "every node but the target may use a fence device",
-            isLoss ? ImportImpact.Fencing : ImportImpact.Cosmetic);
+            isBanLost ? ImportImpact.Fencing : ImportImpact.Cosmetic);
     }
 
     /// <summary>

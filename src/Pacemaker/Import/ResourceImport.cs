@@ -24,14 +24,14 @@ internal sealed class ResourceImport(
     private readonly List<ResourceGroup> _groups = [];
 
     // Each group under its own name, and under the name of each of its members.
-    private readonly Dictionary<string, ResourceGroup> _byName = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ResourceGroup> _groupByName = new(StringComparer.Ordinal);
 
     // The globally unique clones and bundles, by name.
     private readonly Dictionary<string, UniqueClone> _uniqueClones = new(StringComparer.Ordinal);
     private readonly HashSet<string> _reservedNames = new(StringComparer.Ordinal);
 
     // The name for each CIB id. Everything inside a clone has the clone's name.
-    private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _nameById = new(StringComparer.Ordinal);
 
     // For Pacemaker's name of an instance of a unique clone or bundle, such as "ip:0", its name in Ocf ("ip-0").
     private readonly Dictionary<string, string> _instanceNames = new(StringComparer.Ordinal);
@@ -47,17 +47,17 @@ internal sealed class ResourceImport(
     /// <summary>
     /// Returns the Ocf name of a resource, or of the clone that contains it. Returns null if it was left out.
     /// </summary>
-    public string? NameOf(string id) => _names.GetValueOrDefault(id);
+    public string? NameOf(string id) => _nameById.GetValueOrDefault(id);
 
     /// <summary>Pairs of a CIB id and its name in Ocf. See <see cref="ImportedCluster.Names"/>.</summary>
     public IEnumerable<KeyValuePair<string, string>> Names =>
-        _names.Where(each => FindUniqueClone(each.Value) is null).Concat(_instanceNames);
+        _nameById.Where(each => FindUniqueClone(each.Value) is null).Concat(_instanceNames);
 
     /// <summary>Returns the globally unique clone or bundle with this Ocf name, or null.</summary>
     public UniqueClone? FindUniqueClone(string name) => _uniqueClones.GetValueOrDefault(name);
 
     /// <summary>Returns the group that has this Ocf name or a member with it, or null.</summary>
-    public ResourceGroup? FindGroup(string name) => _byName.GetValueOrDefault(name);
+    public ResourceGroup? FindGroup(string name) => _groupByName.GetValueOrDefault(name);
 
     /// <summary>
     /// Whether a resource ordered after this globally unique clone waits for all instances (<c>clone-min</c>).
@@ -76,7 +76,7 @@ internal sealed class ResourceImport(
         group = DisableImpossibleMigration(group);
         _groups.Add(group);
         if (group.Instance?.Owner is { } clone) _uniqueClones.TryAdd(clone.Id, clone);
-        foreach (var name in group.Members.Select(each => each.Id).Append(group.Id)) _byName.TryAdd(name, group);
+        foreach (var name in group.Members.Select(each => each.Id).Append(group.Id)) _groupByName.TryAdd(name, group);
         _resourceCount += group.Members.Count;
     }
 
@@ -118,7 +118,7 @@ internal sealed class ResourceImport(
         foreach (var instance in UniqueCloneText.Instances(clone)) Add(instance);
         foreach (var part in inner.Children.Prepend(inner))
         {
-            _names[part.Id] = clone.Id;
+            _nameById[part.Id] = clone.Id;
             // Pacemaker calls a bundle's replica ID-N, and a clone's instance ID:N.
             for (var number = 0; number < clone.Max; number++)
                 _instanceNames[$"{part.Id}{(clone.IsBundle ? '-' : ':')}{number}"] =
@@ -131,12 +131,12 @@ internal sealed class ResourceImport(
 
     /// <summary>
     /// Returns the group with <c>allow-migrate</c> turned off, and reports why it cannot migrate. The reason comes from
-    /// <paramref name="running"/>: the group itself or, if that is the pattern of a clone, one of its instances.
+    /// <paramref name="reasonSource"/>: the group itself or, if that is the pattern of a clone, one of its instances.
     /// </summary>
-    private ResourceGroup WithoutMigration(ResourceGroup group, ResourceGroup running)
+    private ResourceGroup WithoutMigration(ResourceGroup group, ResourceGroup reasonSource)
     {
-        var id = _names.First(each => each.Value == group.Id).Key;
-        ledger.Add(id, ImportImpact.Placement, $"allow-migrate in {id} is left out: {running.MigrationObstacle}");
+        var id = _nameById.First(each => each.Value == group.Id).Key;
+        ledger.Add(id, ImportImpact.Placement, $"allow-migrate in {id} is left out: {reasonSource.MigrationObstacle}");
         return group with { Members = [.. group.Members.Select(member => member with { AllowsMigration = false })] };
     }
 
@@ -214,15 +214,15 @@ internal sealed class ResourceImport(
         }
 
         var id = ReserveName(definition.Id);
-        _names[outermostId] = id;
-        _names[definition.Id] = id;
+        _nameById[outermostId] = id;
+        _nameById[definition.Id] = id;
         var members = memberPaths.Select((memberPath, i) => TranslateMember(memberPath, clone, isPromotable) with
         {
             Index = _resourceCount + i, Id = isPrimitive ? id : ReserveName(memberPath[0].Id),
         }).ToList();
         // A member of an anonymous clone goes by the clone's name.
         foreach (var (memberPath, member) in memberPaths.Zip(members))
-            _names[memberPath[0].Id] = clone is null ? member.Id : id;
+            _nameById[memberPath[0].Id] = clone is null ? member.Id : id;
         var defaults = ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness };
         var group = MetaOf(path).Consume(ResourceOptions.Group, defaults) with
         {

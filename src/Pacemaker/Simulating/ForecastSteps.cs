@@ -22,7 +22,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private readonly ClusterConfiguration _configuration = initial.Configuration;
 
     // By resource index: the lowest index among the resources that it is related to, which identifies that set.
-    private readonly int[] _related = SchedulerModel.GetOrCreate(initial.Configuration).ComponentByResource;
+    private readonly int[] _relatedSetOf = SchedulerModel.GetOrCreate(initial.Configuration).ComponentByResource;
     private readonly List<ListedStep> _steps = [];
 
     // For each set of related resources, under its lowest resource index: the steps that its next steps must wait for.
@@ -59,7 +59,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         var hasNewLoss = !_knownGone.Contains(gone);
         if (!hasNewLoss) return;
         _knownGone |= gone;
-        for (var i = 0; i < _related.Length; i++) Notify(i, situation.Table.RunningOn(i), "a node is gone");
+        for (var i = 0; i < _relatedSetOf.Length; i++) Notify(i, situation.Table.RunningOn(i), "a node is gone");
     }
 
     /// <summary>Records an action that a node runs on its own.</summary>
@@ -128,13 +128,13 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     }
 
     /// <summary>Returns the placement of each instance of a resource in a situation, initial or final.</summary>
-    private IEnumerable<PlacedResource> GetPlacements(Resource resource, Situation end)
+    private IEnumerable<PlacedResource> GetPlacements(Resource resource, Situation situation)
     {
         // The resources of a lost node may still be running until the node is fenced.
-        var unfenced = _configuration.Properties.FencingEnabled ? initial.Members - end.KnownOff : NodeSet.Empty;
+        var unfenced = _configuration.Properties.FencingEnabled ? initial.Members - situation.KnownOff : NodeSet.Empty;
         var before = initial.Table.RunningOn(resource.Index);
-        var activeMembers = end.Members - end.Table.In(resource.Index, ResourceState.Stopped);
-        var activeLostNodes = before & (unfenced - end.Members);
+        var activeMembers = situation.Members - situation.Table.In(resource.Index, ResourceState.Stopped);
+        var activeLostNodes = before & (unfenced - situation.Members);
         var active = activeMembers | activeLostNodes;
         if (resource.CloneOptions is not { } clone) return [CreatePlacement(resource.Id, cloneId: null, active)];
         // Number the instances: those that ran before keep their numbers, and their slot is empty if they have stopped.
@@ -149,7 +149,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         PlacedResource CreatePlacement(string name, string? cloneId, NodeSet nodes)
         {
             // For an instance on a lost node, only the initial table knows the role.
-            var table = end.Members.Overlaps(nodes) ? end.Table : initial.Table;
+            var table = situation.Members.Overlaps(nodes) ? situation.Table : initial.Table;
             Role role;
             if (nodes.IsEmpty) role = Role.Stopped;
             else if (table.In(resource.Index, ResourceState.Promoted).Overlaps(nodes)) role = Role.Promoted;
@@ -168,7 +168,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     /// <summary>Records actions that run in parallel, after the previous steps of their related resources.</summary>
     private void AddParallel(IEnumerable<PlannedAction> actions, Func<PlannedAction, string> reason)
     {
-        foreach (var related in actions.GroupBy(action => _related[action.Resource]))
+        foreach (var related in actions.GroupBy(action => _relatedSetOf[action.Resource]))
             _lastSteps[related.Key] =
                 [.. related.Select(action => Add(action, reason(action), _lastSteps[related.Key]))];
     }

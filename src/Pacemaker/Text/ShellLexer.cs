@@ -107,15 +107,15 @@ internal static partial class ShellLexer
     }
 
     /// <summary>
-    /// Returns the index of the line that ends the here-document which the line at index <paramref name="command"/>
+    /// Returns the index of the line that ends the here-document which the line at index <paramref name="commandIndex"/>
     /// opens. Returns that index itself if the line opens none. In text that was copied from a terminal, the lines of
     /// the document begin with the prompt '&gt;'.
     /// </summary>
-    public static int LastLineOfDocument(string[] lines, int command)
+    public static int FindLastLineOfDocument(string[] lines, int commandIndex)
     {
-        if (DocumentStartPattern().Match(lines[command]) is not { Success: true } start) return command;
+        if (DocumentStartPattern().Match(lines[commandIndex]) is not { Success: true } start) return commandIndex;
         var delimiter = start.Groups["delimiter"].Value;
-        var last = Array.FindIndex(lines, command + 1, line => line.Trim().TrimStart('>', ' ') == delimiter);
+        var last = Array.FindIndex(lines, commandIndex + 1, line => line.Trim().TrimStart('>', ' ') == delimiter);
         return last < 0 ? lines.Length - 1 : last;
     }
 

@@ -73,7 +73,7 @@ internal sealed partial class ShellScript(
     public void Read(string text, bool isGuide)
     {
         _functions.UnionWith(FunctionPattern().Matches(text).Select(each => each.Groups["name"].Value));
-        var script = WithoutOutput(text, isGuide && !text.StartsWith("#!", StringComparison.Ordinal));
+        var script = ConvertTranscriptToScript(text, isGuide && !text.StartsWith("#!", StringComparison.Ordinal));
         Read(ShellLexer.Read(script), loopDepth: 0);
         foreach (var word in _assignedAfterTool.Where(each => !_variables.UsedNames.Contains(each.Name)))
             addRemark(word, Placement, $"{word.DisplayText} is left out: the line before may lack a backslash");
@@ -84,10 +84,10 @@ internal sealed partial class ShellScript(
     /// replaced by spaces, so that columns stay the same. Its output and prose are blanked, because the quotes in such
     /// lines need not be balanced.
     /// </summary>
-    private string WithoutOutput(string text, bool isGuide)
+    private string ConvertTranscriptToScript(string text, bool isGuide)
     {
         var lines = Array.ConvertAll(PastedText.Lines(text), line => line.TrimEnd());
-        var isTranscript = isGuide || lines.Any(line => PromptLength(line) > 0 || IsCodeFence(line));
+        var isTranscript = isGuide || lines.Any(line => GetPromptLength(line) > 0 || IsCodeFence(line));
         if (!isTranscript) return string.Join('\n', lines);
 
         // Whether the previous line was a command that ended with a backslash.
@@ -97,7 +97,7 @@ internal sealed partial class ShellScript(
         for (var i = 0; i < lines.Length; i++)
         {
             var line = lines[i];
-            var promptLength = isContinued ? ContinuationPromptPattern().Match(line).Length : PromptLength(line);
+            var promptLength = isContinued ? ContinuationPromptPattern().Match(line).Length : GetPromptLength(line);
             var isCommand = isContinued || promptLength > 0 || CommandPattern().IsMatch(line);
             lines[i] = isCommand ? line[promptLength..].PadLeft(line.Length) : "";
             isContinued = lines[i] is [.., '\\'];
@@ -120,7 +120,7 @@ internal sealed partial class ShellScript(
         return string.Join('\n', lines);
 
         // Returns the length of the line's prompt, or zero if it has none.
-        int PromptLength(string line) =>
+        int GetPromptLength(string line) =>
             isGuide && line.TrimStart() is ['#', .. var rest] && CommandPattern().IsMatch(rest)
                 ? line.Length - rest.Length
                 : PromptPattern().Match(line).Length;
@@ -132,10 +132,10 @@ internal sealed partial class ShellScript(
     /// Removes the '&gt;' prompts from a command's here-document. Returns the index of the document's last line, or
     /// that of the command if it has no document.
     /// </summary>
-    private static int StripDocumentPrompts(string[] lines, int command)
+    private static int StripDocumentPrompts(string[] lines, int commandIndex)
     {
-        var last = ShellLexer.LastLineOfDocument(lines, command);
-        for (var i = command + 1; i <= last; i++)
+        var last = ShellLexer.FindLastLineOfDocument(lines, commandIndex);
+        for (var i = commandIndex + 1; i <= last; i++)
             if (lines[i].TrimStart() is ['>'] or ['>', ' ', ..])
                 lines[i] = lines[i].TrimStart()[1..].PadLeft(lines[i].Length);
         return last;
@@ -148,7 +148,7 @@ internal sealed partial class ShellScript(
         {
             var command = commands[i];
             var next = commands.ElementAtOrDefault(i + 1);
-            var words = WithoutKeywords(command, ref _openBlocks);
+            var words = StripKeywords(command, ref _openBlocks);
             _commandCount++;
             if (_commandCount > MaxCommands)
                 throw command.Words[0].Fault($"a script may have {MaxCommands} commands, with its loops unrolled");
@@ -173,7 +173,7 @@ internal sealed partial class ShellScript(
     {
         var isPlainCat = words is [{ Text: "cat" }, _] or [{ Text: "cat" }, { Text: "-" }, _];
         if (!isPlainCat || !ShellLexer.IsHereDocument(words[^1])) return false;
-        return next is { PrecedingOperator: "|" } && WithoutSudo(next.Words) is [var program, ..] && IsTool(program);
+        return next is { PrecedingOperator: "|" } && StripSudo(next.Words) is [var program, ..] && IsTool(program);
     }
 
     private bool IsTool(CibWord program) => tools.Contains(program.Text.Split('/')[^1]);
@@ -182,7 +182,7 @@ internal sealed partial class ShellScript(
     /// Strips a command's leading shell keywords, and updates the count of open blocks. 'for' and 'case' open a block
     /// but are not stripped, because the words after them are not a command, and the caller must recognise that.
     /// </summary>
-    private static List<CibWord> WithoutKeywords(ShellCommand command, ref int openBlocks)
+    private static List<CibWord> StripKeywords(ShellCommand command, ref int openBlocks)
     {
         foreach (var (index, word) in command.Words.Index())
         {
@@ -221,7 +221,7 @@ internal sealed partial class ShellScript(
         {
             end++;
             if (end == commands.Count) throw head[0].Fault("this loop has no 'done'");
-            WithoutKeywords(commands[end], ref openBlocks);
+            StripKeywords(commands[end], ref openBlocks);
         }
 
         // The caller skips the 'done', so close the loop's block here. The unrolled commands are then certain.
@@ -284,7 +284,7 @@ internal sealed partial class ShellScript(
             .Where(word => word != document)
             .SelectMany(word => _variables.Expand(word, unknown))
             .ToList();
-        words = WithoutSudo(words);
+        words = StripSudo(words);
         if (words is not [var program, ..]) return;
         _followsTool = IsTool(program);
         if (!_followsTool)
@@ -308,7 +308,7 @@ internal sealed partial class ShellScript(
     }
 
     /// <summary>Strips a leading <c>sudo</c> with its options and variable assignments.</summary>
-    private static List<CibWord> WithoutSudo(List<CibWord> words)
+    private static List<CibWord> StripSudo(List<CibWord> words)
     {
         if (words is not [{ Text: "sudo" }, ..]) return words;
         var index = 1;

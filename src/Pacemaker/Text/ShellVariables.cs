@@ -102,7 +102,7 @@ internal sealed partial class ShellVariables
                 // An escaped character. Inside double quotes, a backslash escapes only these four.
                 ['\\', var escaped] when !isInDoubleQuotes || "$`\"\\".Contains(escaped) => $"{escaped}",
                 // A variable, a command substitution, or a placeholder in angle brackets.
-                ['$' or '`' or '<', _, ..] => ValueOf(match),
+                ['$' or '`' or '<', _, ..] => EvaluateExpansion(match),
                 // A list or range in braces, such as {a,b} or {1..3}.
                 ['{', _, ..] when !isInDoubleQuotes => null,
                 _ => part,
@@ -132,7 +132,7 @@ internal sealed partial class ShellVariables
         {
             line += document.Text.AsSpan(lineCountedTo..match.Index).Count('\n');
             lineCountedTo = match.Index;
-            var value = match.Value is ['\\', var escaped] ? $"{escaped}" : ValueOf(match);
+            var value = match.Value is ['\\', var escaped] ? $"{escaped}" : EvaluateExpansion(match);
             if (value is null) unknown.Add(document.WithText(match.Value) with { Line = line });
             return CountAgainstLimit(value ?? match.Value, document);
         }));
@@ -148,7 +148,7 @@ internal sealed partial class ShellVariables
     }
 
     /// <summary>Returns the value of an expansion, or null if it is unknown.</summary>
-    private string? ValueOf(Match match)
+    private string? EvaluateExpansion(Match match)
     {
         if (SideEffectPattern().IsMatch(match.Value))
             ForgetNamesIn(new CibWord(match.Value, Line: 0, Column: 0, UnquotedLength: 0));

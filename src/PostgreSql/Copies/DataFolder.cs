@@ -101,7 +101,7 @@ internal sealed class DataFolder(ServerPaths paths)
     /// </summary>
     public LocalCopy Observe()
     {
-        _mayHaveHungProcesses = _mayHaveHungProcesses && new Postmaster(paths).FindHung() is not [];
+        _mayHaveHungProcesses = _mayHaveHungProcesses && new Postmaster(paths).FindHungProcesses() is not [];
         if (_mayHaveHungProcesses)
             return Incomplete("a disk hangs, and processes of its last server wait for it: repair that");
         // Each of these marks is a file that exists while a job replaces the data.

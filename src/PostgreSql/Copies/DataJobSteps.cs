@@ -65,7 +65,7 @@ internal sealed partial class DataJobSteps(ServerPaths paths, ManagedServer serv
     public void CreateMissingConfig()
     {
         // If the configuration lives outside the data directory and the agent has saved a copy of it, that copy serves.
-        if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !server.OwnSettings.IsSaved))
+        if (!File.Exists(paths.Config) && (paths.ConfigFolder == paths.Data || !server.OperatorSettings.IsSaved))
             ServerFiles.WriteIfChanged(paths.Config, text: "");
     }
 

@@ -53,10 +53,10 @@ internal sealed class DataParts(ServerPaths paths)
             if (folder is null) return DescribeMissing(path);
             var prefix = $"{Path.GetFileName(path)} ";
             var recorded = Array.Find(recordedLines, each => each.StartsWith(prefix, StringComparison.Ordinal));
-            if (recorded is null) CopyUp(folder);
+            if (recorded is null) TouchFolder(folder);
             var current = $"{prefix}{Libc.BirthOf(folder)} {Libc.IdentityOf(folder)?.Inode}";
             lines.Add(current);
-            if (recorded is not null && recorded != current && !IsRenumbered(folder, recorded))
+            if (recorded is not null && recorded != current && !IsRenumberedByOverlay(folder, recorded))
                 return $"{TargetOf(path)} is not the folder that this copy has used: mount its disk, or delete "
                     + $"{ListFile} if you have moved it there whole";
         }
@@ -90,7 +90,7 @@ internal sealed class DataParts(ServerPaths paths)
     /// Whether only the inode has changed, on an overlay file system. Such a file system assigns a new inode whenever a
     /// folder is evicted from the cache.
     /// </summary>
-    private static bool IsRenumbered(string folder, string line)
+    private static bool IsRenumberedByOverlay(string folder, string line)
     {
         var birth = Libc.BirthOf(folder);
         var hasSameCreationTime = birth != 0 && line.Split(' ')[1] == $"{birth}";
@@ -102,7 +102,7 @@ internal sealed class DataParts(ServerPaths paths)
     /// Touches the folder before it is recorded. On an overlay file system, the first write below a folder of the image
     /// changes its creation time.
     /// </summary>
-    private static void CopyUp(string folder)
+    private static void TouchFolder(string folder)
     {
         try
         {

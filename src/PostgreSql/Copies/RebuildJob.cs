@@ -107,7 +107,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         if (new DataParts(paths).FindUnmounted() is { } unmounted) throw new IOException(unmounted);
         DurableFile.CreateDirectory(paths.Data);
         // Reading any setting throws if this node's configuration does not load, before the data is touched.
-        if (paths.ConfigFolder != paths.Data && !server.OwnSettings.IsSaved)
+        if (paths.ConfigFolder != paths.Data && !server.OperatorSettings.IsSaved)
             _programs.ReadSetting("port", paths.Config);
         Previous.RestoreOperatorFiles();
         // Clear the leftovers of an earlier attempt, which occupy the space that this one needs.

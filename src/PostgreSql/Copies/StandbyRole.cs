@@ -29,10 +29,10 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     private readonly WalFolder _wal = new(paths.Wal);
 
     /// <summary>Runs while replay stands still with a backlog, or while the final end of the WAL is awaited.</summary>
-    private readonly Stopwatch _stall = new();
+    private readonly Stopwatch _stallTimer = new();
 
     /// <summary>Runs while an attached standby neither streams nor replays.</summary>
-    private readonly Stopwatch _silence = new();
+    private readonly Stopwatch _idleTimer = new();
 
     /// <summary>The time since <see cref="IsReceiving"/> last inspected the processes and the WAL.</summary>
     private readonly Stopwatch _sinceRead = Stopwatch.StartNew();
@@ -47,10 +47,10 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     private ServerProcess? _receiver;
 
     /// <summary>The I/O counters of the startup process at the last check; null if they are unknown.</summary>
-    private string? _traffic;
+    private string? _lastIoCounters;
 
     /// <summary>The end of the replayed WAL at the last query.</summary>
-    private ulong _replayed;
+    private ulong _lastReplayedLsn;
 
     private bool _wasPaused, _wasAttached;
 
@@ -66,32 +66,32 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         var isAttached = server.IsAttached;
         var replay = ReadReplay();
         // A query that blocks replay is cancelled after a detach, so restart the stall timer to allow for that.
-        if (isAttached != _wasAttached) _stall.Reset();
+        if (isAttached != _wasAttached) _stallTimer.Reset();
         _wasAttached = isAttached;
         var mayWalGrow = isAttached || isFetching;
         // A replay that has passed the supposedly final end proves that end wrong.
-        var hasReplayedPastEnd = replay?.Lsn > _finalEnd?.Position.Lsn;
+        var hasReplayedPastEnd = replay?.ReplayedLsn > _finalEnd?.Position.Lsn;
         if (mayWalGrow || hasReplayedPastEnd) _finalEnd = null;
-        var hasMoved = replay is not null && UpdateProgress(replay.Lsn);
+        var hasMoved = replay is not null && UpdateProgress(replay.ReplayedLsn);
         var isStreaming = isAttached && (replay?.IsStreaming ?? IsReceiving());
         if (!mayWalGrow) _finalEnd ??= TryFinalizeWalEnd();
         _position = _finalEnd?.Position ?? _position;
 
         var (hasBacklog, isBusy, isReplayStalled) = InspectReplay(replay, isAttached, isStreaming, hasMoved);
         var awaitsFinalEnd = !mayWalGrow && _finalEnd is null;
-        TrackDuration(_stall, awaitsFinalEnd || isReplayStalled);
-        TrackDuration(_silence, isAttached && !isStreaming && !isBusy);
+        TrackDuration(_stallTimer, awaitsFinalEnd || isReplayStalled);
+        TrackDuration(_idleTimer, isAttached && !isStreaming && !isBusy);
 
         var newest = _wal.NewestTimeline;
         var history = _wal.ReadHistoryUpTo(_position);
         Details = new CopyDetails
         {
-            History = history, StallDuration = _stall.Elapsed, IdleDuration = _silence.Elapsed, IsAttached = isAttached,
+            History = history, StallDuration = _stallTimer.Elapsed, IdleDuration = _idleTimer.Elapsed, IsAttached = isAttached,
             // The newest history file is of a later timeline than any of the WAL. False while the end is not final.
             HasHistoryWithoutWal = newest > _finalEnd?.TargetTimeline,
         };
-        var isPaused = IsPaused(replay);
-        var isStuck = _stall.Elapsed > StuckReplayTimeout;
+        var isPaused = HandlePause(replay);
+        var isStuck = _stallTimer.Elapsed > StuckReplayTimeout;
         return copy with
         {
             Server = server.Sessions.IsOpen ? ServerState.Standby : ServerState.Starting, Position = _position,
@@ -106,7 +106,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// <summary>Discards the cached end of the WAL, which may have grown since it was last observed.</summary>
     public void ForgetEnd() => _finalEnd = null;
 
-    private static bool HasLongBacklog(ReplayStatus? replay) => replay?.Received > replay?.Lsn + LongBacklog;
+    private static bool HasLongBacklog(ReplayStatus? replay) => replay?.ReceivedLsn > replay?.ReplayedLsn + LongBacklog;
 
     private static string? DescribeReplayFault(bool isPaused, bool isStuck)
     {
@@ -129,7 +129,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         ReplayStatus? replay, bool isAttached, bool isStreaming, bool hasMoved)
     {
         // Without a session the replay position is unknown, so assume a backlog until the process has been inspected.
-        var hasBacklog = replay is null || replay.Lsn < GetAvailableWalEnd(replay);
+        var hasBacklog = replay is null || replay.ReplayedLsn < GetAvailableWalEnd(replay);
         // The startup process is inspected only if replay may be stalled.
         var isHealthy = hasMoved || (!hasBacklog && isStreaming);
         var startup = isHealthy ? null : FindStartupProcess(replay);
@@ -155,7 +155,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
 
     /// <summary>Returns the LSN up to which this standby has WAL that it could replay.</summary>
     private ulong GetAvailableWalEnd(ReplayStatus replay) =>
-        _finalEnd?.Position.Lsn ?? Math.Max(replay.Received, _position.Lsn);
+        _finalEnd?.Position.Lsn ?? Math.Max(replay.ReceivedLsn, _position.Lsn);
 
     /// <summary>Records how far the WAL is replayed, and advances the reported position to at least there.</summary>
     /// <returns>Whether the replay has moved.</returns>
@@ -168,8 +168,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
             else RefreshPosition();
         }
 
-        var previous = _replayed;
-        _replayed = replayed;
+        var previous = _lastReplayedLsn;
+        _lastReplayedLsn = replayed;
         return replayed != previous;
     }
 
@@ -179,9 +179,9 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// </summary>
     private bool HasDoneIo(ServerProcess? startup)
     {
-        var previous = _traffic;
-        _traffic = startup?.IoCounters;
-        return previous is not null && _traffic != previous;
+        var previous = _lastIoCounters;
+        _lastIoCounters = startup?.IoCounters;
+        return previous is not null && _lastIoCounters != previous;
     }
 
     private void RefreshPosition() => _position = WalEnd.Find(paths, _position)?.Position ?? _position;
@@ -216,7 +216,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
             : WalEnd.Find(paths, _position);
     }
 
-    private ServerProcess? FindStartupProcess(ReplayStatus? replay) => replay?.Startup is { } id
+    private ServerProcess? FindStartupProcess(ReplayStatus? replay) => replay?.StartupProcessId is { } id
         ? new ServerProcess(id)
         : server.Processes[ServerProcess.Startup].FirstOrDefault();
 
@@ -226,7 +226,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// put down to an operator only if no limit needs raising. This method ends an operator's pause once the standby
     /// is detached, because an election may wait for the replay.
     /// </summary>
-    private bool IsPaused(ReplayStatus? replay)
+    private bool HandlePause(ReplayStatus? replay)
     {
         _wasPaused = replay is { IsPaused: true } && (_wasPaused || !server.TryRaiseLimits());
         if (_wasPaused && !server.IsAttached) server.Sessions.TryQuery("select pg_wal_replay_resume()");
@@ -255,7 +255,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
 }
 
 /// <summary>What a query of <see cref="StandbyRole"/> shows about the replay of a standby.</summary>
-/// <param name="Lsn">The end of the replayed WAL.</param>
-/// <param name="Received">The end of the received WAL.</param>
-/// <param name="Startup">The id of the startup process.</param>
-internal sealed record ReplayStatus(ulong Lsn, ulong Received, bool IsStreaming, int? Startup, bool IsPaused);
+/// <param name="ReplayedLsn">The end of the replayed WAL.</param>
+/// <param name="ReceivedLsn">The end of the received WAL.</param>
+/// <param name="StartupProcessId">The id of the startup process.</param>
+internal sealed record ReplayStatus(ulong ReplayedLsn, ulong ReceivedLsn, bool IsStreaming, int? StartupProcessId, bool IsPaused);

@@ -25,37 +25,37 @@ internal sealed class UpgradeJob(
     /// <param name="place">The new version and the location of its programs and data.</param>
     public void Check(ServerPlace place, bool isPrimary)
     {
-        var next = FindPaths(place);
-        if (next.Data == paths.Data) throw new IOException("the new version needs its own folder: add pgdata=PATH");
-        if (new Postmaster(next).Id is not null)
-            throw new IOException($"a server runs in {next.Data}: stop it, and disable its unit");
+        var newPaths = FindPaths(place);
+        if (newPaths.Data == paths.Data) throw new IOException("the new version needs its own folder: add pgdata=PATH");
+        if (new Postmaster(newPaths).Id is not null)
+            throw new IOException($"a server runs in {newPaths.Data}: stop it, and disable its unit");
         // The owner of a data directory is the resource that has started it last.
-        if (next.Owner != _context.Resource && IsInUse(next))
-            throw new IOException($"{next.Data} is in use: move it away, or add pgdata=PATH");
+        if (newPaths.Owner != _context.Resource && IsInUse(newPaths))
+            throw new IOException($"{newPaths.Data} is in use: move it away, or add pgdata=PATH");
         // The data of an earlier, undone upgrade will be set aside, which requires all its parts.
-        if (next.Owner == _context.Resource && new DataFolder(next).Observe().IsIncomplete)
-            throw new IOException($"{next.Data} has a part of the data of an earlier upgrade: move it away");
-        if (Disks.FindShortage(new DataFolder(paths).MeasureSizes(next.Data)) is { } shortage)
+        if (newPaths.Owner == _context.Resource && new DataFolder(newPaths).Observe().IsIncomplete)
+            throw new IOException($"{newPaths.Data} has a part of the data of an earlier upgrade: move it away");
+        if (Disks.FindShortage(new DataFolder(paths).MeasureSizes(newPaths.Data)) is { } shortage)
             throw new IOException(shortage);
 
         // A WAL folder outside the data directory is a link. The new version then needs such a folder too, which either
         // the command names or its data directory already links to.
         if (new DirectoryInfo(paths.Wal).LinkTarget is { } wal && place.Wal == ""
-            && new DirectoryInfo(next.Wal).LinkTarget is null)
+            && new DirectoryInfo(newPaths.Wal).LinkTarget is null)
             throw new IOException(
                 $"the WAL is in {wal}, and the new version needs its own folder there: add waldir=PATH");
 
-        var nodeConfig = new NodeConfiguration(paths, server.OwnSettings.Common);
-        var allSettings = string.Join('\n', nodeConfig.Settings, server.OwnSettings.Common);
-        if (RunSettingsTrial(next, nodeConfig, allSettings) is { } fault)
+        var nodeConfig = new NodeConfiguration(paths, server.OperatorSettings.Common);
+        var allSettings = string.Join('\n', nodeConfig.Settings, server.OperatorSettings.Common);
+        if (RunSettingsTrial(newPaths, nodeConfig, allSettings) is { } fault)
             throw new IOException(
                 $"version {place.Version} refuses a line in 'settings', in this node's files or of ALTER SYSTEM: "
                 + fault);
-        if (isPrimary) CheckDatabase(next, $"{allSettings}\n{ServerFiles.Read(paths.AutoConfig)}");
+        if (isPrimary) CheckDatabase(newPaths, $"{allSettings}\n{ServerFiles.Read(paths.AutoConfig)}");
         if (procedure.IsCheckOnly) return;
         // Save this node's configuration files in the new version's folder, until that version has data to use them.
-        ServerFiles.CreateFolders(next, _context.Options.User);
-        new CarriedFiles(next).Collect(nodeConfig, _context.Options.Port);
+        ServerFiles.CreateFolders(newPaths, _context.Options.User);
+        new CarriedFiles(newPaths).Collect(nodeConfig, _context.Options.Port);
     }
 
     /// <summary>
@@ -64,20 +64,20 @@ internal sealed class UpgradeJob(
     /// </summary>
     public void CheckUndo(ServerPlace place, NodeId self)
     {
-        var old = FindPaths(place);
+        var oldPaths = FindPaths(place);
         // Only a node whose old copy is needed for that election has anything to check.
         var beforeUpgrade = record.Former;
         var neededCopies = beforeUpgrade?.FindCompleteCopies(procedure.Nodes);
         var neededHere = neededCopies?.Where(each => each.Node == self).ToList();
         if (neededHere is not [var needed]) return;
-        if (!old.HasData) throw new IOException($"the data of version {place.Version} is gone from {old.Data}");
-        var copy = new DataFolder(old).Observe();
+        if (!oldPaths.HasData) throw new IOException($"the data of version {place.Version} is gone from {oldPaths.Data}");
+        var copy = new DataFolder(oldPaths).Observe();
         if (copy.Data != CopyData.Whole || copy.Id != needed.Id)
-            throw new IOException($"{old.Data} no longer has the copy from before the upgrade"
+            throw new IOException($"{oldPaths.Data} no longer has the copy from before the upgrade"
                 + (copy.Fault == "" ? "" : $": {copy.Fault}"));
-        var common = new OperatorSettings(old, () => _context.Options).Common;
-        var nodeConfig = new NodeConfiguration(old, common);
-        if (RunSettingsTrial(old, nodeConfig, $"{nodeConfig.Settings}\n{common}") is { } fault)
+        var common = new OperatorSettings(oldPaths, () => _context.Options).Common;
+        var nodeConfig = new NodeConfiguration(oldPaths, common);
+        if (RunSettingsTrial(oldPaths, nodeConfig, $"{nodeConfig.Settings}\n{common}") is { } fault)
             throw new IOException($"version {place.Version} would not start: {fault}");
     }
 
@@ -88,11 +88,11 @@ internal sealed class UpgradeJob(
     public static void CarryOverMissedUpgrade(ServerPaths paths, ManagedServer server, ServerPlace previous)
     {
         // Nothing is left to do if the new version already has a saved configuration, or has files waiting for it.
-        if (server.OwnSettings.IsSaved || new CarriedFiles(paths).AreWaiting) return;
-        ServerPaths old;
+        if (server.OperatorSettings.IsSaved || new CarriedFiles(paths).AreWaiting) return;
+        ServerPaths oldPaths;
         try
         {
-            old = ServerPaths.Find(server.Context.WithPlace(previous));
+            oldPaths = ServerPaths.Find(server.Context.WithPlace(previous));
         }
         catch (AgentException)
         {
@@ -101,38 +101,38 @@ internal sealed class UpgradeJob(
         }
 
         var hasOwnOldCopy =
-            old.Data != paths.Data && old.Owner == server.Context.Resource && File.Exists(old.Config) && old.HasData;
+            oldPaths.Data != paths.Data && oldPaths.Owner == server.Context.Resource && File.Exists(oldPaths.Config) && oldPaths.HasData;
         if (!hasOwnOldCopy) return;
-        new CarriedFiles(paths).Collect(new(old, server.OwnSettings.Common), server.Context.Options.Port);
+        new CarriedFiles(paths).Collect(new(oldPaths, server.OperatorSettings.Common), server.Context.Options.Port);
     }
 
     /// <summary>Runs <c>pg_upgrade</c> and installs its result. Called under the new version.</summary>
     public void Run(ServerPlace from)
     {
-        var old = FindPaths(from);
+        var oldPaths = FindPaths(from);
         // Stop any servers left by an attempt that was killed.
         server.Stop(TimeSpan.Zero);
-        if (ServerProcess.FindKeepers(_context.Resource).ContainsValue(old.Data))
-            throw new IOException($"the agent still runs in {old.Data}");
-        new Postmaster(old).Stop(ManagedServer.Timeout);
-        var source = new DataFolder(old);
+        if (ServerProcess.FindKeepers(_context.Resource).ContainsValue(oldPaths.Data))
+            throw new IOException($"the agent still runs in {oldPaths.Data}");
+        new Postmaster(oldPaths).Stop(ManagedServer.Timeout);
+        var source = new DataFolder(oldPaths);
         var copy = source.Observe();
         if (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline)
-            throw new IOException($"{old.Data} does not have the data of the last primary");
+            throw new IOException($"{oldPaths.Data} does not have the data of the last primary");
 
         // Set aside what is in the new data directory, and stage an empty database for pg_upgrade to fill. The marker
         // files keep a later keeper from mistaking the data for complete, should this job be killed.
         var sizes = source.MeasureSizes(paths.Data);
         var staged = new StagedData(paths, tablespaces: []);
-        var tablespaces = OwnedFiles.TablespacesOf(old.Data).Values;
+        var tablespaces = OwnedFiles.TablespacesOf(oldPaths.Data).Values;
         var mark = ReplacementMark.Begin(paths, work, procedure.Id);
         work.WriteMark(RebuildStage.Copying, tablespaces);
         staged.Check();
-        var upgrade = new PgUpgrade(paths, old, paths, _context.Options.User);
+        var upgrade = new PgUpgrade(paths, oldPaths, paths, _context.Options.User);
         upgrade.Prepare(
-            work.Programs, staged.Data, staged.Wal, $"{new CarriedFiles(paths).Settings}\n{server.OwnSettings.Common}");
+            work.Programs, staged.Data, staged.Wal, $"{new CarriedFiles(paths).Settings}\n{server.OperatorSettings.Common}");
         // The old server will archive nothing more, so move its unarchived WAL into the agent's queue.
-        new ArchiveQueue(old).EnqueueReady();
+        new ArchiveQueue(oldPaths).EnqueueReady();
         try
         {
             upgrade.StopOldAsPrimary(work.Cancellation);
@@ -143,8 +143,8 @@ internal sealed class UpgradeJob(
         finally
         {
             // Leave the old copy as a stopped standby, so that whoever starts it does not create a second primary.
-            new Postmaster(old).Stop(TimeSpan.Zero);
-            ServerFiles.WriteIfChanged(old.InData("standby.signal"), text: "");
+            new Postmaster(oldPaths).Stop(TimeSpan.Zero);
+            ServerFiles.WriteIfChanged(oldPaths.InData("standby.signal"), text: "");
         }
 
         work.Install(staged, work.WriteMark(RebuildStage.Repairing, tablespaces));
@@ -153,10 +153,10 @@ internal sealed class UpgradeJob(
     }
 
     /// <summary>Whether the data directory has a database that somebody has used, or any foreign files.</summary>
-    private static bool IsInUse(ServerPaths next) => next.HasData ? !new DataFolder(next).IsPristine : HasFiles(next);
+    private static bool IsInUse(ServerPaths newPaths) => newPaths.HasData ? !new DataFolder(newPaths).IsPristine : HasFiles(newPaths);
 
-    private static bool HasFiles(ServerPaths next) =>
-        ServerFiles.ListEntries(next.Data).Any(entry => !OwnedFiles.IsAllowedWhenEmpty(entry));
+    private static bool HasFiles(ServerPaths newPaths) =>
+        ServerFiles.ListEntries(newPaths.Data).Any(entry => !OwnedFiles.IsAllowedWhenEmpty(entry));
 
     /// <summary>Starts a trial server of that version with this node's settings, rules and files.</summary>
     /// <returns>The reason why it does not start; null if it starts.</returns>
@@ -213,13 +213,13 @@ internal sealed class UpgradeJob(
     }
 
     /// <summary>Runs <c>pg_upgrade --check</c> against the running primary, with a temporary empty database.</summary>
-    private void CheckDatabase(ServerPaths next, string settings)
+    private void CheckDatabase(ServerPaths newPaths, string settings)
     {
         // The port of the temporary server. The running primary has the configured one.
         const string freePort = "50433";
         var data = paths.InHome("upgrade-check");
-        var programs = new ServerPrograms(next, work.Cancellation);
-        var upgrade = new PgUpgrade(paths, paths, next, _context.Options.User);
+        var programs = new ServerPrograms(newPaths, work.Cancellation);
+        var upgrade = new PgUpgrade(paths, paths, newPaths, _context.Options.User);
         if (Directory.Exists(data)) ServerFiles.Remove(data);
         try
         {

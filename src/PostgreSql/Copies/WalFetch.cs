@@ -28,32 +28,32 @@ internal sealed class WalFetch(
         var control = ControlFile.Read(paths);
         var history = source.History;
         var namesOnPrimary = source.ListWalNames().ToHashSet();
-        var size = control.SegmentSize;
+        var segmentSize = control.SegmentSize;
         // The timeline whose history was last compared with the archive's; zero before the first comparison.
-        var timeline = 0;
-        var firstLsn = from - from % size;
+        var checkedTimeline = 0;
+        var firstLsn = from - from % segmentSize;
         // History files are installed in order, beginning with that of the timeline on which the fetch starts.
         var firstTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline;
-        var installedTimeline = firstTimeline - 1;
-        for (var lsn = firstLsn; ; lsn += size)
+        var lastInstalledHistory = firstTimeline - 1;
+        for (var lsn = firstLsn; ; lsn += segmentSize)
         {
             // A segment belongs to the timeline on which it was completed, which is the first that reaches the
             // segment's end. If no timeline does, the primary is still writing the segment.
-            var segmentTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= lsn + size).Timeline;
+            var segmentTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= lsn + segmentSize).Timeline;
             var isBeingWritten = segmentTimeline == 0;
-            var name = ArchivedRange.NameOf(new(segmentTimeline, lsn), size);
+            var name = ArchivedRange.NameOf(new(segmentTimeline, lsn), segmentSize);
             var mustFetch = forcesFirstSegment && lsn == firstLsn;
             var isOnPrimary = isBeingWritten || namesOnPrimary.Contains(name);
             if (isOnPrimary && !mustFetch) return null;
             if (isBeingWritten) throw RequestCompletion();
             if (lsn - firstLsn >= MaxBytes) return lsn;
-            if (segmentTimeline != timeline)
+            if (segmentTimeline != checkedTimeline)
             {
-                timeline = segmentTimeline;
-                CheckHistory(timeline, history);
+                checkedTimeline = segmentTimeline;
+                CheckHistory(checkedTimeline, history);
             }
 
-            if (Fetch(name, size) is not { } file)
+            if (Fetch(name, segmentSize) is not { } file)
             {
                 // This run has made progress, so leave the missing segment to the next one.
                 if (lsn > firstLsn) return lsn;
@@ -63,7 +63,7 @@ internal sealed class WalFetch(
             Install(file, name, control);
             // Install the history files last. A server that has a history file before any WAL of that timeline would
             // be reported with CopyDetails.HasHistoryWithoutWal.
-            for (; installedTimeline < timeline; installedTimeline++) InstallHistory(installedTimeline + 1);
+            for (; lastInstalledHistory < checkedTimeline; lastInstalledHistory++) InstallHistory(lastInstalledHistory + 1);
         }
     }
 
@@ -83,10 +83,10 @@ internal sealed class WalFetch(
     /// Fetches a segment from the archive, or else from the primary's archive queue. While archiving fails, the primary
     /// keeps WAL in that queue, which streaming does not read. Returns the fetched file; null if neither has it.
     /// </summary>
-    private string? Fetch(string name, ulong size)
+    private string? Fetch(string name, ulong segmentSize)
     {
         var file = Path.Combine(paths.Wal, "xlogtemp.0");
-        return _archive.Fetch(name, cancellation, file) ?? (source.TryFetchUnarchived(name, size, file) ? file : null);
+        return _archive.Fetch(name, cancellation, file) ?? (source.TryFetchUnarchived(name, segmentSize, file) ? file : null);
     }
 
     /// <summary>

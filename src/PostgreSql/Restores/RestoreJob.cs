@@ -64,7 +64,7 @@ internal sealed class RestoreJob(
         // Normally the present data stays in place until the restore is known to work. It must go first only if the
         // backup has yet to be fetched, and would overwrite its tablespaces.
         var mark = preparation.Prepared is null && source.MustSetDataAsideFirst ? SetPresentDataAside() : null;
-        var prepared = preparation.Prepared is { } earlier ? source.Complete(earlier) : source.Prepare();
+        var prepared = preparation.Prepared is { } earlier ? source.CatchUp(earlier) : source.Prepare();
         preparation.Prepared = null;
         var (end, lastCommit) = prepared.Search.BestStop ?? throw new IOException("the WAL has no consistent end");
         // The server replays all WAL that it is given, so the WAL itself is cut off at the chosen end.

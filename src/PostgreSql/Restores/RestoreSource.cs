@@ -82,7 +82,7 @@ internal sealed class RestoreSource(
         FindSetAsideData() is var (data, control) ? Prepare(data, control) : PrepareBackup();
 
     /// <summary>Adds the WAL that has been written since the check.</summary>
-    public PreparedRestore Complete(PreparedRestore prepared)
+    public PreparedRestore CatchUp(PreparedRestore prepared)
     {
         if (prepared.Search.IsFinished) return prepared;
         // A failover since the check may have abandoned WAL that the search has read.
@@ -137,16 +137,16 @@ internal sealed class RestoreSource(
         var history = FindHistory(staged, control, BackupLabel.ReadStart(staged.Data));
         var backup = ChooseBackup(control.System, history.Forks, MaxBackupEnd) ?? throw NoBackupError();
         // A search may stop at this LSN, because the search from a newer backup has covered the WAL after it.
-        var until = ulong.MaxValue;
+        var searchEndLsn = ulong.MaxValue;
         while (true)
         {
-            var prepared = CreateSearch(staged, control, history, backup.Origin ?? OriginOf(staged), until);
+            var prepared = CreateSearch(staged, control, history, backup.Origin ?? OriginOf(staged), searchEndLsn);
             // A search that has read nothing yet ends at the start of the backup.
             var start = prepared.Search.End;
             if (BackupLabel.HistoryContains(history.Forks, start)) SearchWal(prepared);
             if (prepared.Search.HasTarget)
                 return backup == fetched ? prepared : prepared with { Staged = Fetch(backup) };
-            until = prepared.Search.ConsistentAt ?? until;
+            searchEndLsn = prepared.Search.ConsistentAt ?? searchEndLsn;
             if (backup.Origin is { ConsistentAt: { } end })
             {
                 // pgBackRest lists where each backup ends, so an older one can be searched before it is fetched.
@@ -249,11 +249,11 @@ internal sealed class RestoreSource(
         var isPresentDatabase = control.System == facts.Record.System;
         var time = _goal.Target is null ? _goal.Time : DatabaseGoal.Latest;
         return RestoreHistory.Find(
-            archive, control, FindKnownEnd(control), facts.Known.IsAbandoned, start, time, ReadLocal);
+            archive, control, FindKnownEnd(control), facts.Known.IsAbandoned, start, time, ReadHistoryFile);
 
         // Returns the text of a timeline's history file from the first place that has it, or null. A history file does
         // not identify its database, so the files of the nodes count only if the present database is being restored.
-        string? ReadLocal(int timeline)
+        string? ReadHistoryFile(int timeline)
         {
             if (isPresentDatabase && LocalWal.ReadHistoryIn(paths.Wal, timeline) is { } current) return current;
             if (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var place }
@@ -270,11 +270,11 @@ internal sealed class RestoreSource(
 
     /// <summary>Sets up the WAL supply and a target search that has read nothing yet.</summary>
     private PreparedRestore CreateSearch(
-        StagedData staged, ControlFile control, RestoreHistory history, ReplayOrigin origin, ulong until)
+        StagedData staged, ControlFile control, RestoreHistory history, ReplayOrigin origin, ulong searchEndLsn)
     {
         var localWal = new LocalWal(paths, staged.Wal, WalSupply.FolderOf(paths));
         var supply = new WalSupply(paths, control, history.Forks, localWal);
-        var search = new TargetSearch(_goal, origin, until, ServerPaths.ReadVersionFile(paths.Home) ?? 0);
+        var search = new TargetSearch(_goal, origin, searchEndLsn, ServerPaths.ReadVersionFile(paths.Home) ?? 0);
         return new PreparedRestore(staged, control, history, supply, search);
     }
 
@@ -286,13 +286,13 @@ internal sealed class RestoreSource(
     {
         var (staged, control, history, supply, search) = prepared;
         var archive = ArchiveFor(staged);
-        var known = FindKnownEnd(control);
-        var neededLsn = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : known.Lsn;
+        var knownEnd = FindKnownEnd(control);
+        var neededLsn = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : knownEnd.Lsn;
         Directory.CreateDirectory(WalSupply.FolderOf(paths));
         // Other nodes may deliver only the segments that end by this LSN. The segment that the primary still writes
         // must come from this node's own stream. Otherwise the check would pass on a node that cannot get the last
         // records once the other servers have stopped. Nobody writes an abandoned history, so it has no such limit.
-        var remoteLimit = facts.Known.IsAbandoned ? ulong.MaxValue : known.Lsn;
+        var remoteLimit = facts.Known.IsAbandoned ? ulong.MaxValue : knownEnd.Lsn;
         var remote = RemoteWalOf(control);
         ReadAvailableWal();
         var waited = Stopwatch.StartNew();
@@ -305,12 +305,12 @@ internal sealed class RestoreSource(
         if (search.IsFinished || search.EndsAtNamedCommit) return;
         if (IsWalMissing()) throw MissingWalError(
             search,
-            $"before {DatabaseCopyFormatter.FormatLsn(neededLsn)}{DescribeHolder(known)}: {supply.GapDescription}");
+            $"before {DatabaseCopyFormatter.FormatLsn(neededLsn)}{DescribeHolder(knownEnd)}: {supply.GapDescription}");
         try
         {
             // The WAL has run out before the target. That is its true end if it reached a known position and ended in
             // this node's own copy. In any other case the archive might have more, behind a gap or an outage.
-            var isEndKnown = known != default;
+            var isEndKnown = knownEnd != default;
             if (!supply.EndsInPresentData || !isEndKnown)
                 supply.CheckArchiveEnds(archive, history.NewestArchived);
         }
@@ -340,10 +340,10 @@ internal sealed class RestoreSource(
     private RemoteWal RemoteWalOf(ControlFile control) => new(paths, context, control, work.Cancellation);
 
     /// <summary>Returns the clause of an error message that says who has reached that position.</summary>
-    private string DescribeHolder(WalPosition known)
+    private string DescribeHolder(WalPosition knownEnd)
     {
         if (_goal.Target is { Kind: RestoreTargetKind.Lsn }) return "";
-        return Array.Find(context.Nodes, each => each.Id == facts.Known.Holder) is { } node && known == facts.Known.End
+        return Array.Find(context.Nodes, each => each.Id == facts.Known.Holder) is { } node && knownEnd == facts.Known.End
             ? $", which the copy on {node.Name} has reached"
             : ", which the database has reached";
     }

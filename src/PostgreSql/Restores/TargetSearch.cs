@@ -20,7 +20,7 @@ namespace Ocf.PostgreSql;
 internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong endLsn, int version)
 {
     /// <summary>The time of the last commit that was read, in microseconds since 1970; zero if there is none.</summary>
-    private long _lastCommit;
+    private long _lastCommitTime;
 
     /// <summary>Whether the target restore point has been seen since the data became consistent.</summary>
     private bool _hasRestorePoint;
@@ -50,14 +50,14 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     public ReplayDemands Demands { get; } = new();
 
     /// <summary>Whether the last record that was added is the target, or lies after it.</summary>
-    public bool HasPassedTarget { get; private set; }
+    public bool HasReachedTarget { get; private set; }
 
     /// <summary>Whether <see cref="BestStop"/> is the target, provided that no WAL is missing.</summary>
     public bool HasTarget => BestStop is not null && goal.Target?.Kind switch
     {
         null or RestoreTargetKind.SetAside => true,
         RestoreTargetKind.RestorePoint => _hasRestorePoint,
-        _ => HasPassedTarget,
+        _ => HasReachedTarget,
     };
 
     /// <summary>
@@ -73,7 +73,7 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
         var isAfterTarget = IsAfterTarget(record);
         if (isAfterTarget || record.Start >= endLsn)
         {
-            HasPassedTarget = isAfterTarget;
+            HasReachedTarget = isAfterTarget;
             IsFinished = true;
             return;
         }
@@ -81,7 +81,7 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
         LastRecordLsn = record.Start;
         End = record.End;
         Demands.Add(record);
-        if (record.IsCommit) _lastCommit = record.TransactionTime ?? 0;
+        if (record.IsCommit) _lastCommitTime = record.TransactionTime ?? 0;
 
         var wasConsistent = ConsistentAt is not null;
         // The origin may state the LSN that makes the data consistent. Otherwise that LSN is null, the comparison is
@@ -92,12 +92,12 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
         if (ConsistentAt is not null)
         {
             // The point of consistency is the earliest possible stop.
-            if (!wasConsistent || MayStopAt(record)) BestStop = (End, _lastCommit);
+            if (!wasConsistent || MayStopAt(record)) BestStop = (End, _lastCommitTime);
             if (IsTargetRestorePoint(record)) _hasRestorePoint = true;
         }
 
         var isTarget = IsTarget(record);
-        HasPassedTarget = isTarget;
+        HasReachedTarget = isTarget;
         IsFinished = isTarget;
     }
 

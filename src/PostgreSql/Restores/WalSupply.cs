@@ -36,7 +36,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     private (ulong Number, ArchiveRefusal? Refusal, string? LocalFile) _lastRequest;
 
     /// <summary>The name of a fetched segment that is deleted when the next one is requested.</summary>
-    private string? _expendable;
+    private string? _segmentToDelete;
 
     /// <summary>The name of the last segment that the archive has delivered.</summary>
     private string? _lastArchived;
@@ -115,7 +115,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         }
 
         // The WAL may also continue on a new timeline whose history file has not reached the archive.
-        foreach (var name in NamesAtEndAbove(newestTimeline))
+        foreach (var name in ListNamesOnNextTimelines(newestTimeline))
         {
             if (archive.Fetch(name) is not { } refusal)
                 throw new IOException($"the archive has {name}, and lacks {name[..8]}.history");
@@ -166,7 +166,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         .Select(PathOf).Where(File.Exists);
 
     /// <summary>The segments with which one of the next timelines would continue the WAL that was read.</summary>
-    private IEnumerable<string> NamesAtEndAbove(int newestTimeline) =>
+    private IEnumerable<string> ListNamesOnNextTimelines(int newestTimeline) =>
         from timeline in Enumerable.Range(newestTimeline + 1, TimelinesAhead)
         from number in (ulong[])[_lastRequest.Number - 1, _lastRequest.Number, _lastRequest.Number + 1]
         select ArchivedRange.NameOf(new WalPosition(timeline, number * _segmentSize), _segmentSize);
@@ -190,14 +190,14 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>Puts the segment with that number into the restore's folder, from the archive or this node.</summary>
     private void ProvideSegment(ulong number, ArchiveReader archive)
     {
-        if (_expendable is not null) File.Delete(PathOf(_expendable));
-        _expendable = null;
+        if (_segmentToDelete is not null) File.Delete(PathOf(_segmentToDelete));
+        _segmentToDelete = null;
         var names = NamesOf(number);
         _lastRequest = (number, TryFetch(names[0], names[0], archive), null);
         if (_lastRequest.Refusal is null)
         {
             _lastArchived = names[0];
-            _expendable = names[0];
+            _segmentToDelete = names[0];
             _unarchived.Remove(names[0]);
             return;
         }

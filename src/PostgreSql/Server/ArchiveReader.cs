@@ -114,14 +114,14 @@ internal sealed partial class ArchiveReader(
     /// Returns a refusal that differs from the majority, even on a retry, or null. If the command never prints the same
     /// text twice, there is no majority, and its output proves nothing.
     /// </summary>
-    private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> answerOf)
+    private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> getAnswer)
     {
-        var majority = refusals.GroupBy(answerOf).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
+        var majority = refusals.GroupBy(getAnswer).FirstOrDefault(group => group.Count() * 2 > refusals.Count)?.Key;
         if (majority is null) return null;
-        return refusals.Find(each => answerOf(each) != majority && DiffersOnRetry(each));
+        return refusals.Find(each => getAnswer(each) != majority && DiffersOnRetry(each));
 
         bool DiffersOnRetry(ArchiveRefusal refusal) =>
-            Fetch(refusal.Name) is not { } again || answerOf(again) != majority;
+            Fetch(refusal.Name) is not { } again || getAnswer(again) != majority;
     }
 
     /// <summary>Matches pgBackRest's warning about a repository, such as <c>repo1: [FileOpenError]</c>.</summary>

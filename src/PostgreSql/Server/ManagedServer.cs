@@ -26,7 +26,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private static readonly TimeSpan ReloadTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>The time after which a reload that had no effect is repeated.</summary>
-    private static readonly TimeSpan ReloadPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ReloadRetryInterval = TimeSpan.FromSeconds(5);
 
     private readonly Postmaster _postmaster = new(paths);
     private readonly Stopwatch _sinceReload = new();
@@ -44,7 +44,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private string _stamp = "";
 
     /// <summary>The path of the <c>pg_hba.conf</c> that the server was started with.</summary>
-    private string _rulesFile = "";
+    private string _hbaFile = "";
 
     /// <summary>The connection string of the server to stream from; empty for none.</summary>
     private string _upstream = "";
@@ -53,7 +53,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private string _passwordFile = "";
 
     /// <summary>Whether a session has shown the settings since they were last written.</summary>
-    private bool _isInForce;
+    private bool _areSettingsInForce;
 
     /// <summary>Whether the server has accepted connections since its start.</summary>
     private bool _wasReady;
@@ -65,7 +65,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication));
 
     /// <summary>The operator's settings, from this node's files and the cluster file.</summary>
-    public OperatorSettings OwnSettings { get; } = new(paths, () => context().Options);
+    public OperatorSettings OperatorSettings { get; } = new(paths, () => context().Options);
 
     public CopyContext Context => context();
 
@@ -108,11 +108,11 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public ILookup<string, ServerProcess> Processes => ServerProcess.GetChildren(_processId);
 
     private ServerSettings DesiredSettings => new(
-        self, context().Options.Port, context().Options.SlotSize, OwnSettings.UsableFile,
+        self, context().Options.Port, context().Options.SlotSize, OperatorSettings.UsableFile,
         IsAttached ? $"{_upstream} passfile={ServerSettings.Quote(_passwordFile)}" : "", Rule,
         new ArchiveQueue(paths).IsEmpty)
     {
-        CommonSettings = OwnSettings.Common, Successors = Successors, HoldsArchiving = HoldsArchiving,
+        CommonSettings = OperatorSettings.Common, Successors = Successors, HoldsArchiving = HoldsArchiving,
     };
 
     /// <summary>Starts the server as a standby.</summary>
@@ -164,7 +164,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public void StartClosed()
     {
         PrepareStart(SyncRule.Alone, upstream: "");
-        if (OwnSettings.Error != "") throw new IOException($"the configuration does not load: {OwnSettings.Error}");
+        if (OperatorSettings.Error != "") throw new IOException($"the configuration does not load: {OperatorSettings.Error}");
         LaunchClosed();
     }
 
@@ -174,8 +174,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public bool WouldRaiseLimits()
     {
         ServerLimits.RemoveNote(paths);
-        OwnSettings.Check();
-        if (OwnSettings.Error != "") return false;
+        OperatorSettings.Check();
+        if (OperatorSettings.Error != "") return false;
         WriteSettings();
         return ServerLimits.GetRaisingArguments(paths) is not [];
     }
@@ -307,26 +307,26 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         // Null means that there is no session to ask.
         var areSettingsShown = isNew ? false : ShowsSettings();
         // Reload at once if the settings have changed or were lost. Repeat a reload without effect only after a pause.
-        var isReloadDue = isNew || _isInForce || _sinceReload.Elapsed > ReloadPause;
+        var isReloadDue = isNew || _areSettingsInForce || _sinceReload.Elapsed > ReloadRetryInterval;
         if (areSettingsShown == false && isReloadDue)
         {
             // Unchanged settings that were in force, and no longer show, have been overridden by somebody else.
-            if (!isNew && _isInForce) OverrideCount++;
+            if (!isNew && _areSettingsInForce) OverrideCount++;
             WriteSettings();
             _postmaster.Signal(Postmaster.Reload);
             var hasTimedOut = !Postmaster.WaitFor(IsWaitOver, ReloadTimeout);
             // A first reload may just be slow, so only a repeated one counts as ignored.
             IgnoresReloads = hasTimedOut && !isNew;
             // An error in the operator's settings makes the server ignore every reload, so look for one.
-            if (areSettingsShown != true) OwnSettings.Check();
+            if (areSettingsShown != true) OperatorSettings.Check();
         }
 
         if (areSettingsShown != true) return false;
         // A sync rule holds only once every server process knows it. The postmaster answers a ping only after it has
         // passed the reload signal on to all its children. The rule Never acknowledges no commit, and gets no ping.
-        if (!_isInForce && Rule != SyncRule.Never) SqlSession.Ping(_postmaster.Socket, Timeout);
+        if (!_areSettingsInForce && Rule != SyncRule.Never) SqlSession.Ping(_postmaster.Socket, Timeout);
         IgnoresReloads = false;
-        _isInForce = true;
+        _areSettingsInForce = true;
         return true;
 
         // The wait ends when a session shows the settings, or when there is no session to ask.
@@ -354,7 +354,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private void StartStandby(string upstream)
     {
         PrepareStart(SyncRule.Never, upstream);
-        new ArchiveQueue(paths).EnqueueReadyBeforeStart(OwnSettings.UsableFile);
+        new ArchiveQueue(paths).EnqueueReadyBeforeStart(OperatorSettings.UsableFile);
         Launch(_raisedLimits);
     }
 
@@ -368,7 +368,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         EnsureStandbySignal();
         new WalFolder(paths.Wal).DeleteTimelinesAfter(timeline: null);
         ServerLimits.RemoveNote(paths);
-        OwnSettings.Check();
+        OperatorSettings.Check();
     }
 
     /// <summary>Starts the server with no client access, no archiving and no subscriptions.</summary>
@@ -386,7 +386,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private void Launch(string[] arguments)
     {
         WriteSettings();
-        _rulesFile = new ServerPrograms(paths).ReadSetting("hba_file", ServerSettings.GetFilePath(paths));
+        _hbaFile = new ServerPrograms(paths).ReadSetting("hba_file", ServerSettings.GetFilePath(paths));
         WriteHbaRules();
         _processId = _postmaster.Start(
             ["-D", paths.ConfigFolder, "-c", $"config_file={ServerSettings.GetFilePath(paths)}", .. arguments]);
@@ -397,9 +397,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         var desired = DesiredSettings;
         if (desired != _written) _stamp = $"{Guid.NewGuid():N}";
         _written = null;
-        _isInForce = false;
+        _areSettingsInForce = false;
         // While the operator's settings have an error, the server reads the last good ones, which were saved.
-        if (desired.IncludedFile != OwnSettings.SavedFile) OwnSettings.Write();
+        if (desired.IncludedFile != OperatorSettings.SavedFile) OperatorSettings.Write();
         desired.Write(paths, _stamp);
         _written = desired;
         _sinceReload.Restart();
@@ -407,7 +407,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
 
     /// <summary>Adds the agent's lines to <c>pg_hba.conf</c>, and returns whether the file has changed.</summary>
     private bool WriteHbaRules() =>
-        ServerFiles.Edit(_rulesFile, text => ReplicationLogin.WithRules(text, context(), IsInspected));
+        ServerFiles.Edit(_hbaFile, text => ReplicationLogin.WithRules(text, context(), IsInspected));
 
     /// <summary>Whether a session shows the wanted settings; null if there is no session.</summary>
     private bool? ShowsSettings() => Sessions.TryQuery($"""

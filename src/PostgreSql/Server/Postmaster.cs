@@ -142,7 +142,7 @@ internal sealed class Postmaster(ServerPaths paths)
     public bool HasProcesses() => ListProcesses().Any(each => !each.IsKilled);
 
     /// <summary>Returns the processes that were killed but are still waiting for a disk.</summary>
-    public ServerProcess[] FindHung() => [.. ListProcesses().Where(each => each.IsKilled)];
+    public ServerProcess[] FindHungProcesses() => [.. ListProcesses().Where(each => each.IsKilled)];
 
     /// <summary>Whether a server runs that a keeper has started, even if all its files are gone.</summary>
     public bool IsRunByAgent() => ProcessEntry.ListAll().Exists(each => BelongsToServer(each.Id, byFolder: false));

@@ -44,7 +44,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private readonly Stopwatch _sinceQueueFilled = new();
 
     /// <summary>The time since the oldest file that waits for the server's archiver has changed.</summary>
-    private readonly Stopwatch _sinceArchived = new();
+    private readonly Stopwatch _sinceOldestChanged = new();
 
     /// <summary>
     /// For each inherited file that keeps failing, the values of the success counter at which it has failed.
@@ -78,7 +78,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     public ulong RetainFromLsn { get; private set; }
 
     /// <summary>A warning about the archive for the status; null if there is none.</summary>
-    public string? Fault => DescribeWaitingFiles() ?? DescribeRefusedFile() ?? _readBack.Fault;
+    public string? Warning => DescribeWaitingFiles() ?? DescribeRefusedFile() ?? _readBack.Fault;
 
     /// <summary>
     /// Does one round of archive upkeep: updates the archived range, and starts a pass over the queue if files are
@@ -180,13 +180,13 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var oldest = ready.Order(StringComparer.Ordinal).FirstOrDefault();
         if (oldest != _oldest.Name)
         {
-            _sinceArchived.Restart();
+            _sinceOldestChanged.Restart();
             _oldest = (oldest, archiver.Failures);
         }
 
         var hasFailed = archiver.Failures != _oldest.Failures;
         var timeout = hasFailed ? WarningDelay : HangTimeout;
-        return _sinceArchived.Elapsed > timeout ? ready.Length : 0;
+        return _sinceOldestChanged.Elapsed > timeout ? ready.Length : 0;
     }
 
     /// <summary>

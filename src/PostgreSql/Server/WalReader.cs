@@ -11,12 +11,12 @@ namespace Ocf.PostgreSql;
 /// Reads and validates WAL records as PostgreSQL's recovery does. <c>pg_waldump</c> is no substitute: it does not
 /// follow timeline switches, and reports the same error at the end of the WAL as for a file that it cannot read.
 /// </summary>
-/// <param name="target">The history of the target timeline.</param>
+/// <param name="targetHistory">The history of the target timeline.</param>
 /// <param name="provideSegment">
 /// Called with the number of each segment before it is opened, to put its file into the folder.
 /// </param>
 internal sealed class WalReader(
-    string folder, ControlFile control, TimelineHistory target, Action<ulong>? provideSegment = null) : IDisposable
+    string folder, ControlFile control, TimelineHistory targetHistory, Action<ulong>? provideSegment = null) : IDisposable
 {
     // Byte offsets in a page header: the flags, the page's own position, and the remaining length of a record that
     // continues from the previous page. Then the header's size, which is larger on the first page of a segment.
@@ -76,7 +76,7 @@ internal sealed class WalReader(
 
         // Whatever was read beyond the last valid record is a torn record, that is, one that was only partly written.
         var tornBytes = Math.Max(_reachedLsn, end.Lsn) - end.Lsn;
-        return new WalEnd(end, tornBytes, target.End.Timeline);
+        return new WalEnd(end, tornBytes, targetHistory.End.Timeline);
     }
 
     /// <summary>Returns the records from that position on, as long as each is valid.</summary>
@@ -188,9 +188,9 @@ internal sealed class WalReader(
     /// <summary>Returns the timeline on which the target history has written that position.</summary>
     private int TimelineAt(ulong lsn)
     {
-        var index = target.Ends.Count - 1;
-        while (index > 0 && lsn < target.Ends[index - 1].Lsn) index--;
-        return target.Ends[index].Timeline;
+        var index = targetHistory.Ends.Count - 1;
+        while (index > 0 && lsn < targetHistory.Ends[index - 1].Lsn) index--;
+        return targetHistory.Ends[index].Timeline;
     }
 
     /// <summary>
@@ -220,7 +220,7 @@ internal sealed class WalReader(
         var segmentStart = segment * _segmentSize;
         var oldest = TimelineAt(segmentStart);
         var newest = TimelineAt(segmentStart + _segmentSize - 1);
-        foreach (var (timeline, _) in target.Ends.Reverse())
+        foreach (var (timeline, _) in targetHistory.Ends.Reverse())
         {
             var path = Path.Combine(folder, $"{timeline:X8}{WalFolder.GetSegmentSuffix(segmentStart, _segmentSize)}");
             if (timeline < oldest || timeline > newest || !File.Exists(path)) continue;

@@ -131,8 +131,8 @@ internal sealed class AgentHost(
         if (call.Agent.ToString() == KernelDlm.Agent) spec = DlmLaunch.AddPrologue(spec, call.Action);
         if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaDataBytes };
         var startedAt = Stopwatch.GetTimestamp();
-        var group = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;
-        var confined = Confinement.Apply(spec, call.Process, group?.ActionGroup);
+        var cgroup = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;
+        var confined = Confinement.Apply(spec, call.Process, cgroup?.ActionGroup);
         children.Run(Prologue.Prepend(confined, CheckFileScript, path), result =>
         {
             // CheckFileScript reports a missing agent by the text that it writes to standard error.
@@ -142,8 +142,8 @@ internal sealed class AgentHost(
                 ? CreateNotInstalledResult(path)
                 : AgentRun.FromChildResult(call, parameters.Redact(result), Stopwatch.GetElapsedTime(startedAt));
             // The control group first kills the processes that the action must not leave behind, and then reports.
-            if (group is null) onCompleted(run);
-            else _ = group.EndAsync(call.Action, run, onCompleted);
+            if (cgroup is null) onCompleted(run);
+            else _ = cgroup.EndAsync(call.Action, run, onCompleted);
         });
     }
 

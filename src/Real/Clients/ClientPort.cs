@@ -76,7 +76,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         using var watched = new WatchedSocket(poller, client, stopping);
         var session = new ClientSession(this, client, watched, calls, onRequest)
         {
-            MayUse = access >= ClientAccess.Use,
+            HasUseAccess = access >= ClientAccess.Use,
             MayAdminister = access >= ClientAccess.Administer,
         };
         _sessions[id] = session;

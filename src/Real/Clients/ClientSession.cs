@@ -61,7 +61,7 @@ internal sealed class ClientSession(
     /// <summary>
     /// Whether the client has more than read access. A read-only client gets little of the node's thread and memory.
     /// </summary>
-    public bool MayUse { get; init; }
+    public bool HasUseAccess { get; init; }
 
     /// <summary>
     /// Whether the client is an administrator. Only administrators may send cluster files, which need larger frames.
@@ -83,14 +83,14 @@ internal sealed class ClientSession(
             {
                 onRequest(calls);
                 // Move to the thread pool, so that a read-only client uses little of the node's thread.
-                if (!MayUse) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+                if (!HasUseAccess) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
                 // The request is null if it cannot be decoded. ProgramCalls handles that case too.
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var decoded) ? decoded : null;
                 var mayCarryClusterFile = ask?.Request is ChangeConfiguration or PreviewChange or RecoverCluster;
                 isTooLong = frame.Length > ClientFrames.MaxAsk && !mayCarryClusterFile;
                 if (isTooLong) break;
                 // A join, or a message from a client that has not joined the group, must name the client's process.
-                if (MayUse && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
+                if (HasUseAccess && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
                 {
                     // Reading /proc needs locks that the node's thread must not wait for.
                     _process ??= await Task.Run(() => PeerAccess.GetProcess(socket), stopping).ConfigureAwait(false);
@@ -169,12 +169,12 @@ internal sealed class ClientSession(
     {
         // The system user of the monitor service may make some requests without being an administrator, unless it
         // connects as a gateway on behalf of someone else (a delegation).
-        var trustsMonitor = ask?.Request is ClientRequest { IsUnrestrictedForMonitor: true };
-        if (!MayAdminister && trustsMonitor && Delegation.FromPeer(socket) is null)
+        var isAllowedForMonitor = ask?.Request is ClientRequest { IsUnrestrictedForMonitor: true };
+        if (!MayAdminister && isAllowedForMonitor && Delegation.FromPeer(socket) is null)
             calls.IsMonitor = await Task.Run(() => MonitorUser.IsPeer(socket), stopping).ConfigureAwait(false);
 
         // The person behind the client is looked up once, at the first request that is audited or administrative.
-        if (_user is not null || !MayUse) return;
+        if (_user is not null || !HasUseAccess) return;
         var needsLogin =
             ask?.Request is ClientRequest { AuditText: not null } or ChangeState { Needs: ClientAccess.Administer };
         if (!needsLogin) return;
@@ -214,7 +214,7 @@ internal sealed class ClientSession(
     {
         Span<byte> header = stackalloc byte[ClientFrames.HeaderLength];
         var content = ClientFrames.EncodeForNow(response, header);
-        _hasLongAnswers |= MayUse && content.Length >= LongAnswerBytes;
+        _hasLongAnswers |= HasUseAccess && content.Length >= LongAnswerBytes;
         _batch.AddRange(header);
         _batch.AddRange(content);
     }

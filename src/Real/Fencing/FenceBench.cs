@@ -83,7 +83,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
     internal async Task<ClusterConfiguration> ScopeAsync(params string[] remembered)
     {
         using var runner = CreateRunner((_, _) => { });
-        return await runner.ScopeAsync(cluster, null, remembered).ConfigureAwait(false);
+        return await runner.ApplyDeviceScopesAsync(cluster, null, remembered).ConfigureAwait(false);
     }
 
     private async Task<FenceRun> RunAsync(

@@ -109,7 +109,7 @@ internal sealed class FenceRunner(
     /// The agents that have declared unfencing before, which counts if their meta-data cannot be read now. See
     /// <see cref="UnfencingAgents"/>.
     /// </param>
-    public async Task<ClusterConfiguration> ScopeAsync(
+    public async Task<ClusterConfiguration> ApplyDeviceScopesAsync(
         ClusterConfiguration next, ClusterConfiguration? running, params string[] remembered)
     {
         var agents =

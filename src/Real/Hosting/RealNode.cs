@@ -47,7 +47,7 @@ internal sealed record RealNodeOptions(string DataDirectory, EndPoints EndPoints
     public Evidence Evidence { get; init; }
 
     /// <inheritdoc cref="NodeHost.IncarnationKnownToPeers"/>
-    public ulong RefusedUpTo { get; init; }
+    public ulong IncarnationKnownToPeers { get; init; }
 }
 
 /// <summary>Why a node ended by itself.</summary>
@@ -327,11 +327,11 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>
     /// Returns the configuration completed with what its fence agents declare. See <see cref="AgentScopes"/>.
     /// </summary>
-    public Task<ClusterConfiguration> ScopeAsync(ClusterConfiguration next) =>
-        _fenceRunner.ScopeAsync(next, Configuration);
+    public Task<ClusterConfiguration> ApplyDeviceScopesAsync(ClusterConfiguration next) =>
+        _fenceRunner.ApplyDeviceScopesAsync(next, Configuration);
 
     /// <inheritdoc cref="FenceRunner.FindMisclassifiedDeviceAsync"/>
-    public Task<FencingDevice?> FindMisjudgedDeviceAsync() => _fenceRunner.FindMisclassifiedDeviceAsync();
+    public Task<FencingDevice?> FindMisclassifiedDeviceAsync() => _fenceRunner.FindMisclassifiedDeviceAsync();
 
     /// <summary>Reads the node's state on its own thread, between two steps.</summary>
     public Task<T> AskAsync<T>(Func<Stack, T> query)
@@ -421,7 +421,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         return new NodeHost(Self, Stack, ports, recorder)
         {
             Speaks = options.ProtocolLevels, Machine = ReadMachineFacts, Evidence = options.Evidence,
-            IncarnationKnownToPeers = options.RefusedUpTo,
+            IncarnationKnownToPeers = options.IncarnationKnownToPeers,
             Entropy = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))),
         };
     }

@@ -48,13 +48,13 @@ internal sealed class HostNames
     public Func<string, IPAddress[]> Resolver { get; init; } = AddressInfo.Resolve;
 
     /// <summary>Chooses one address for a node whose name has several.</summary>
-    public AddressSelector Choice { get; init; } = AddressSelector.OfThisMachine;
+    public AddressSelector Selector { get; init; } = AddressSelector.OfThisMachine;
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>Returns the distinct addresses of these nodes that are host names rather than IP literals.</summary>
-    public static IEnumerable<string> NamesOf(ClusterConfiguration cluster, NodeSet nodes) =>
-        nodes.Select(node => cluster.Nodes[node.Index]).SelectMany(node => node.Addresses).Where(IsName).Distinct();
+    public static IEnumerable<string> GetHostNames(ClusterConfiguration cluster, NodeSet nodes) =>
+        nodes.Select(node => cluster.Nodes[node.Index]).SelectMany(node => node.Addresses).Where(IsHostName).Distinct();
 
     public static string DescribeUnresolved(string name) =>
         $"the host name '{name}' does not resolve to an address that other machines can reach; add it to DNS or "
@@ -65,7 +65,7 @@ internal sealed class HostNames
         IPAddress.TryParse(host, out var literal) ? [literal] : _addressesByName.GetValueOrDefault(host, []);
 
     public string[] UnresolvedNames(ClusterConfiguration cluster) =>
-        [.. NamesOf(cluster, cluster.AllNodes).Where(name => !_addressesByName.ContainsKey(name))];
+        [.. GetHostNames(cluster, cluster.AllNodes).Where(name => !_addressesByName.ContainsKey(name))];
 
     /// <summary>
     /// Looks up the names whose remembered addresses do not suffice: unknown names, and this node's own if the machine
@@ -73,7 +73,7 @@ internal sealed class HostNames
     /// </summary>
     public Task PrepareAsync(ClusterConfiguration cluster, NodeId self)
     {
-        var ownNamesWithoutLocalAddress = NamesOf(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name)));
+        var ownNamesWithoutLocalAddress = GetHostNames(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name)));
         return LookUpAsync(ownNamesWithoutLocalAddress.Union(UnresolvedNames(cluster)));
     }
 
@@ -85,8 +85,8 @@ internal sealed class HostNames
     /// <returns>Whether an address has changed.</returns>
     public async Task<bool> RefreshAsync(ClusterConfiguration cluster, NodeId self, NodeSet reachable)
     {
-        var silent = NamesOf(cluster, cluster.AllNodes).Except(NamesOf(cluster, reachable & cluster.AllNodes));
-        string[] own = [.. NamesOf(cluster, NodeSet.Of(self))];
+        var silent = GetHostNames(cluster, cluster.AllNodes).Except(GetHostNames(cluster, reachable & cluster.AllNodes));
+        string[] own = [.. GetHostNames(cluster, NodeSet.Of(self))];
         var peerLookup = LookUpAsync(silent.Except(own).Union(UnresolvedNames(cluster)));
         var ownLookup = LookUpAsync(reachable.IsEmpty ? own : [], mustBeLocal: true);
         var changes = await Task.WhenAll(peerLookup, ownLookup).ConfigureAwait(false);
@@ -125,7 +125,7 @@ internal sealed class HostNames
             // A node has one host for each network, so hosts at the same position correspond.
             var hostPairs = previous.Nodes[node.Index].Addresses.Zip(next.Nodes[node.Index].Addresses);
             foreach (var (oldHost, newHost) in hostPairs)
-                if (IsName(newHost) && AddressesOf(oldHost) is [_, ..] addresses)
+                if (IsHostName(newHost) && AddressesOf(oldHost) is [_, ..] addresses)
                     _addressesByName.TryAdd(newHost, addresses);
         }
     }
@@ -141,7 +141,7 @@ internal sealed class HostNames
     /// <summary>Saves the known addresses of the nodes to disk.</summary>
     public void Save(ClusterConfiguration cluster)
     {
-        var text = string.Concat(NamesOf(cluster, cluster.AllNodes).Where(_addressesByName.ContainsKey)
+        var text = string.Concat(GetHostNames(cluster, cluster.AllNodes).Where(_addressesByName.ContainsKey)
             .Select(name => $"{name} {string.Join(' ', AddressesOf(name).AsEnumerable())}\n"));
         lock (_saveLock)
         {
@@ -157,7 +157,7 @@ internal sealed class HostNames
     /// <summary>Persists the address at which an arbiter was reached. Blocks on the disk.</summary>
     public void Remember(ArbiterAddress arbiter, IPAddress address)
     {
-        if (!IsName(arbiter.Host) || address.Equals(LastAddressOf(arbiter))) return;
+        if (!IsHostName(arbiter.Host) || address.Equals(LastAddressOf(arbiter))) return;
         lock (_saveLock)
         {
             var others = _arbiters.Where(each => each.Key != KeyOf(arbiter)).TakeLast(MaxArbiters - 1);
@@ -175,7 +175,7 @@ internal sealed class HostNames
 
     private static string KeyOf(ArbiterAddress arbiter) => $"{arbiter.Host}:{arbiter.Port}";
 
-    private static bool IsName(string host) => !IPAddress.TryParse(host, out _);
+    private static bool IsHostName(string host) => !IPAddress.TryParse(host, out _);
 
     private static bool IsLocal(IPAddress[] addresses) => addresses.Any(NodeSocket.IsLocal);
 
@@ -185,7 +185,7 @@ internal sealed class HostNames
         var fields = line.Split(' ');
         var name = fields[0];
         var addresses = fields[1..];
-        if (addresses.Length == 0 || addresses.Any(IsName)) return;
+        if (addresses.Length == 0 || addresses.Any(IsHostName)) return;
 
         var isArbiter = name.Contains(':');
         if (isArbiter)
@@ -210,13 +210,13 @@ internal sealed class HostNames
     {
         string[] hosts = [.. cluster.Nodes.Select(node => node.Addresses.ElementAtOrDefault(network) ?? "")];
         // A network has one address family: that of its first IP literal, or else that of this node's name.
-        var referenceHost = hosts.FirstOrDefault(host => !IsName(host), hosts[self.Index]);
+        var referenceHost = hosts.FirstOrDefault(host => !IsHostName(host), hosts[self.Index]);
         var family = AddressesOf(referenceHost).FirstOrDefault()?.AddressFamily;
         // For each node, the addresses to choose from: an IP literal as it is, or a name's addresses of that family.
         var candidates = Array.ConvertAll(
-            hosts, host => Array.FindAll(AddressesOf(host), each => each.AddressFamily == family || !IsName(host)));
+            hosts, host => Array.FindAll(AddressesOf(host), each => each.AddressFamily == family || !IsHostName(host)));
         var endPoints = new IPEndPoint?[hosts.Length];
-        foreach (var (index, chosen) in Choice.Choose(candidates, self.Index).Index())
+        foreach (var (index, chosen) in Selector.Choose(candidates, self.Index).Index())
         {
             if (chosen is null) continue;
             var configuredPort = cluster.Nodes[index].Port;

@@ -49,7 +49,7 @@ internal sealed class NetworkPaths : IDisposable
     /// <summary>Queues packets for a node on each path to it. <see cref="Flush"/> sends them.</summary>
     /// <param name="network">The only network to use; null for all.</param>
     /// <returns>The number of paths on which the packets were queued.</returns>
-    public int Add(NodeId to, int? network, ReadOnlySpan<byte> frames)
+    public int QueuePackets(NodeId to, int? network, ReadOnlySpan<byte> frames)
     {
         var pathCount = AddToPaths(_current, to, network, frames);
         pathCount += AddToPaths(_previous, to, network, frames);
@@ -104,7 +104,7 @@ internal sealed class NetworkPaths : IDisposable
         _nodes = next.EndPoints.Nodes;
         next.Release(); // The change no longer counts in _preparedChanges.
         // The paths so far become the previous ones, and keep only the addresses that have changed.
-        Path[] replaced = [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))];
+        Path[] replaced = [.. _current.Select((path, i) => path.ExceptAddressesOf(paths.ElementAtOrDefault(i)))];
         SetPaths(paths, replaced);
     }
 
@@ -222,7 +222,7 @@ internal sealed class NetworkPaths : IDisposable
         /// Returns this path without the addresses that its successor also has, so that no packet is sent twice to one
         /// address. The result keeps this path's socket, because the successor's may be of another family or subnet.
         /// </summary>
-        public Path Without(Path? next) =>
+        public Path ExceptAddressesOf(Path? next) =>
             new(From, [.. To.Select((each, i) => Equals(each, next?.To.ElementAtOrDefault(i)) ? null : each)]);
     }
 }

@@ -25,11 +25,11 @@ namespace Ocf.Real;
 internal sealed class SecureChannel : IDisposable
 {
     // An encrypted payload starts with the chunk's index (1 byte), the chunk count (1) and the message number (4).
-    private const int ChunkHeader = 6;
-    private const int MessageNumberAt = 2;
+    private const int ChunkHeaderLength = 6;
+    private const int MessageNumberOffset = 2;
 
     /// <summary>The length of each chunk of a message but the last.</summary>
-    public const int MaxChunk = FrameHeader.MaxFrame - FrameHeader.Length - PeerSession.TagLength - ChunkHeader;
+    public const int MaxChunk = FrameHeader.MaxFrame - FrameHeader.Length - PeerSession.TagLength - ChunkHeaderLength;
 
     private readonly NodeId _self;
     private readonly Transmit _transmit;
@@ -278,22 +278,22 @@ internal sealed class SecureChannel : IDisposable
         }
 
         var length = frame.Length - FrameHeader.Length - PeerSession.TagLength;
-        if (length < ChunkHeader) return FrameFault.Forged;
-        var plain = _decrypted.AsSpan();
-        var fault = session.TryOpen(frame, header, plain);
+        if (length < ChunkHeaderLength) return FrameFault.Forged;
+        var plaintext = _decrypted.AsSpan();
+        var fault = session.TryOpen(frame, header, plaintext);
         // The peer may have missed that the former key was dropped. A greeting shows it which key this node has.
         if (fault == FrameFault.Forged) Greet(peer);
         if (fault != FrameFault.None) return fault;
-        var index = plain[0];
-        var count = plain[1];
+        var index = plaintext[0];
+        var count = plaintext[1];
         if (count is 0 or > Reassembly.MaxChunks || index >= count) return FrameFault.Undecodable;
-        var chunk = plain[ChunkHeader..length];
+        var chunk = plaintext[ChunkHeaderLength..length];
         var isLastChunk = index == count - 1;
         var hasValidLength = isLastChunk ? chunk.Length <= MaxChunk : chunk.Length == MaxChunk;
         if (!hasValidLength) return FrameFault.Undecodable;
-        var number = BinaryPrimitives.ReadUInt32LittleEndian(plain[MessageNumberAt..]);
+        var number = BinaryPrimitives.ReadUInt32LittleEndian(plaintext[MessageNumberOffset..]);
         message = count == 1
-            ? _decrypted.AsMemory(ChunkHeader, chunk.Length)
+            ? _decrypted.AsMemory(ChunkHeaderLength, chunk.Length)
             : session.Reassembly.Add(number, index, count, chunk);
         return FrameFault.None;
     }
@@ -310,10 +310,10 @@ internal sealed class SecureChannel : IDisposable
             var part = message[(i * MaxChunk)..Math.Min(message.Length, (i + 1) * MaxChunk)];
             _chunkBuffer[0] = (byte)i;
             _chunkBuffer[1] = (byte)chunkCount;
-            BinaryPrimitives.WriteUInt32LittleEndian(_chunkBuffer.AsSpan(MessageNumberAt), number);
-            part.CopyTo(_chunkBuffer.AsSpan(ChunkHeader));
-            session.Seal(_sendBuffer.AsSpan(length), _chunkBuffer.AsSpan(0, ChunkHeader + part.Length));
-            length += FrameHeader.Length + ChunkHeader + part.Length + PeerSession.TagLength;
+            BinaryPrimitives.WriteUInt32LittleEndian(_chunkBuffer.AsSpan(MessageNumberOffset), number);
+            part.CopyTo(_chunkBuffer.AsSpan(ChunkHeaderLength));
+            session.Seal(_sendBuffer.AsSpan(length), _chunkBuffer.AsSpan(0, ChunkHeaderLength + part.Length));
+            length += FrameHeader.Length + ChunkHeaderLength + part.Length + PeerSession.TagLength;
         }
 
         _transmit(peer.Node, network, _sendBuffer.AsSpan(0, length));

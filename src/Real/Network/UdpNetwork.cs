@@ -271,7 +271,7 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     private void Transmit(NodeId to, int? network, ReadOnlySpan<byte> frames)
     {
         var packetCount = (frames.Length - 1) / FrameHeader.MaxFrame + 1;
-        Counters.Sent += _paths.Add(to, network, frames) * packetCount;
+        Counters.Sent += _paths.QueuePackets(to, network, frames) * packetCount;
     }
 
     private void EncodeAndSend(NodeSet to, Message message)
@@ -292,14 +292,14 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
     /// <summary>Reads the socket's ICMP "port unreachable" errors, and raises <see cref="ClosedPortFound"/>.</summary>
     private void ReportClosed(NodeSocket socket)
     {
-        var to = new SocketAddress(socket.LocalEndPoint.AddressFamily);
+        var destination = new SocketAddress(socket.LocalEndPoint.AddressFamily);
         var closed = NodeSet.Empty;
         // Limit the work, because anyone can forge these errors. The poller reports the socket again if more remain.
         for (var errorCount = 0; errorCount < MaxMessagesPerTurn; errorCount++)
         {
             // This fills in the address to which the refused packet was sent.
-            if (!ClosedPorts.TryDequeueError(socket.Socket, to)) break;
-            if (_paths.RecordClosedPort(to) is { } node) closed += node;
+            if (!ClosedPorts.TryDequeueError(socket.Socket, destination)) break;
+            if (_paths.RecordClosedPort(destination) is { } node) closed += node;
         }
 
         foreach (var node in closed) ClosedPortFound?.Invoke(node);
@@ -339,13 +339,13 @@ internal sealed class UdpNetwork : INetwork, IBatchingPort, IDisposable
         var batch = socket.ReceiveBatch;
         var datagram = batch.GetReceived(index, out var control);
         // If the kernel has merged several packets into this buffer, its control data give the length of each.
-        var length = PacketTrain.PacketLength(control) ?? datagram.Length;
+        var packetLength = PacketTrain.PacketLength(control) ?? datagram.Length;
         if (_acceptsStrangers
-            && _channel.FindUnknownSender(datagram[..Math.Min(length, datagram.Length)]) is { } stranger)
+            && _channel.FindUnknownSender(datagram[..Math.Min(packetLength, datagram.Length)]) is { } stranger)
             AddStranger(stranger, socket, batch.SourceOf(index));
         var hasMessage = false;
-        for (var offset = 0; offset < datagram.Length; offset += length)
-            hasMessage |= TryDeliver(datagram.Slice(offset, Math.Min(length, datagram.Length - offset)));
+        for (var offset = 0; offset < datagram.Length; offset += packetLength)
+            hasMessage |= TryDeliver(datagram.Slice(offset, Math.Min(packetLength, datagram.Length - offset)));
         return hasMessage;
     }
 

@@ -31,7 +31,7 @@ internal sealed class AddressWait(NodeLog log, Task stopRequested)
     public static async Task<string?> WhyAbsentAsync(HostNames hosts, ClusterConfiguration cluster, NodeId self)
     {
         await hosts.PrepareAsync(cluster, self).ConfigureAwait(false);
-        var ownNames = HostNames.NamesOf(cluster, NodeSet.Of(self));
+        var ownNames = HostNames.GetHostNames(cluster, NodeSet.Of(self));
         var unresolved = ownNames.Intersect(hosts.UnresolvedNames(cluster)).FirstOrDefault();
         if (unresolved is not null) return HostNames.DescribeUnresolved(unresolved);
         return WhyAbsent(hosts.EndPointsOf(cluster, self).Of(self));

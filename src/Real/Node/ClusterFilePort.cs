@@ -110,7 +110,7 @@ internal sealed class ClusterFilePort(
             if (reply is FileParsed { File: { } file } parsed)
             {
                 // A parsed configuration is completed with what its fence agents declare.
-                var scoped = await node.ScopeAsync(file.Cluster).ConfigureAwait(false);
+                var scoped = await node.ApplyDeviceScopesAsync(file.Cluster).ConfigureAwait(false);
                 reply = parsed with { File = file with { Cluster = scoped } };
             }
         }
@@ -128,7 +128,7 @@ internal sealed class ClusterFilePort(
     private async Task<Reply?> DispatchAsync(ConfigurationCall call)
     {
         if (call is PrepareRevision { File.Cluster: var next })
-            await hosts.LookUpAsync(NewNamesOf(next)).ConfigureAwait(false);
+            await hosts.LookUpAsync(GetNewHostNames(next)).ConfigureAwait(false);
         return call switch
         {
             ReadStartFile => Pack(
@@ -138,7 +138,7 @@ internal sealed class ClusterFilePort(
             EditFile edit => options.Edit?.Invoke(edit)
                 ?? throw new ConfigurationFault("this program cannot edit a cluster file; use 'ocf config apply'"),
             MakeKey make => _keys.Make(make),
-            ReadRetiredKey retired => ReadRetired(retired),
+            ReadRetiredKey retired => LoadRetiredKey(retired),
             ReachOutsiders outsiders => await ReachOutsidersAsync(outsiders).ConfigureAwait(false),
             TryFile trial => await TestFileAsync(trial).ConfigureAwait(false),
             InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),
@@ -186,13 +186,13 @@ internal sealed class ClusterFilePort(
     /// </summary>
     public async Task FollowHostNamesAsync()
     {
-        var haveChanged = false;
-        while (await _serialQueue.StartNew(() => ApplyHostNames(haveChanged)).ConfigureAwait(false))
+        var haveAddressesChanged = false;
+        while (await _serialQueue.StartNew(() => ApplyHostNames(haveAddressesChanged)).ConfigureAwait(false))
         {
             // Wait for an additional token timeout, because a healthy peer may be silent for that long.
             await Task.Delay(LookupInterval + _installed.Timing.Token).ConfigureAwait(false);
             var recentSenders = node.Network.DrainRecentSenders();
-            haveChanged = await hosts.RefreshAsync(_installed, node.Self, recentSenders).ConfigureAwait(false);
+            haveAddressesChanged = await hosts.RefreshAsync(_installed, node.Self, recentSenders).ConfigureAwait(false);
         }
     }
 
@@ -269,7 +269,7 @@ internal sealed class ClusterFilePort(
         var reply = Pack(call.Id, file, parseFile(file, "the new configuration"), call.By);
         _lastParsed = reply.File as ParsedClusterFile;
         if (reply.File?.Cluster is not { } next) return reply;
-        var names = NewNamesOf(next);
+        var names = GetNewHostNames(next);
         await hosts.LookUpAsync(names).ConfigureAwait(false);
         string[] errors = [.. names.Intersect(hosts.UnresolvedNames(next)).Select(HostNames.DescribeUnresolved)];
         return errors.Length == 0 ? reply : new FileParsed(call.Id, File: null, errors);
@@ -298,21 +298,21 @@ internal sealed class ClusterFilePort(
         var parsed = Unpack(call.Id, call.Text, "the new configuration");
         if (parsed.File is not ParsedClusterFile file) return new FileTried(call.Id, parsed.Errors[0]);
         _lastParsed = file;
-        var names = NewNamesOf(file.Cluster);
-        var trial = new MachineCheck(node, hosts);
+        var names = GetNewHostNames(file.Cluster);
+        var machineCheck = new MachineCheck(node, hosts);
         await hosts.LookUpAsync(names).ConfigureAwait(false);
         // Problems with agents and databases do not reject the file. The first is added to the reply's warning (Doubt).
-        var objection = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false);
-        objection ??= await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, IsActiveAsync)
+        var agentWarning = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false);
+        agentWarning ??= await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, IsActiveAsync)
             .ConfigureAwait(false);
         var trialResult = await _serialQueue.StartNew(() =>
         {
             if (_isStopped) return null;
             var key = LoadKey(file, isCommitted: false);
-            return trial.Run(call.Id, key, _installed, file.Cluster, names);
+            return machineCheck.Run(call.Id, key, _installed, file.Cluster, names);
         }).ConfigureAwait(false);
-        if (trialResult is null || objection is null) return trialResult;
-        var warning = trialResult.Doubt == "" ? objection : $"{objection}; {trialResult.Doubt}";
+        if (trialResult is null || agentWarning is null) return trialResult;
+        var warning = trialResult.Doubt == "" ? agentWarning : $"{agentWarning}; {trialResult.Doubt}";
         return trialResult with { Doubt = warning };
     }
 
@@ -350,7 +350,7 @@ internal sealed class ClusterFilePort(
     /// Reads a retired key. Returns no key if it is still in use under another file name, because a key in use must not
     /// enter the replicated state.
     /// </summary>
-    private RetiredKeyRead ReadRetired(ReadRetiredKey call)
+    private RetiredKeyRead LoadRetiredKey(ReadRetiredKey call)
     {
         var key = _keys.Load(call.File);
         return new RetiredKeyRead(call.Id, node.Network.SharesKeyWith(key) ? default : new Payload(key.Export()));
@@ -559,21 +559,21 @@ internal sealed class ClusterFilePort(
     }
 
     /// <summary>Returns the host names that the next configuration has, and the installed one does not.</summary>
-    private string[] NewNamesOf(ClusterConfiguration next)
+    private string[] GetNewHostNames(ClusterConfiguration next)
     {
-        var now = _installed;
-        return [.. HostNames.NamesOf(next, next.AllNodes).Except(HostNames.NamesOf(now, now.AllNodes))];
+        var installed = _installed;
+        return [.. HostNames.GetHostNames(next, next.AllNodes).Except(HostNames.GetHostNames(installed, installed.AllNodes))];
     }
 
     /// <summary>Switches to changed addresses, saves them, and logs each new problem with a host name.</summary>
     /// <returns>False once the incarnation has ended.</returns>
-    private bool ApplyHostNames(bool haveChanged)
+    private bool ApplyHostNames(bool haveAddressesChanged)
     {
         if (_isStopped) return false;
         List<string> faults = [.. hosts.UnresolvedNames(_installed).Select(HostNames.DescribeUnresolved)];
         try
         {
-            if (haveChanged && node.Network.PrepareFor(hosts.EndPointsOf(_installed, node.Self)) is { } addresses)
+            if (haveAddressesChanged && node.Network.PrepareFor(hosts.EndPointsOf(_installed, node.Self)) is { } addresses)
             {
                 var all = addresses.EndPoints.Networks.SelectMany(each => each).Where(each => each is not null);
                 log.Notice("network", $"a host name has a new address; the nodes are at {string.Join(", ", all)}");

@@ -40,7 +40,7 @@ internal static class Identity
             configuration,
             node => new HostNames(dataDirectory ?? DataDirectory.DefaultPathOf(configuration.Name, node)));
         if (!found.IsEmpty) return found;
-        await resolver.LookUpAsync(HostNames.NamesOf(configuration, configuration.AllNodes)).ConfigureAwait(false);
+        await resolver.LookUpAsync(HostNames.GetHostNames(configuration, configuration.AllNodes)).ConfigureAwait(false);
         return FindNodesWithLocalAddress(configuration, _ => resolver);
     }
 

@@ -9,8 +9,8 @@ namespace Ocf.Real;
 /// <summary>How an incarnation of a node ended.</summary>
 /// <param name="Code">The exit code of the process, if it is to end.</param>
 /// <param name="Next">The configuration with which the next incarnation begins; null if the process is to end.</param>
-/// <param name="RefusedUpTo">See <see cref="NodeHost.IncarnationKnownToPeers"/>.</param>
-internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next, ulong RefusedUpTo = 0)
+/// <param name="IncarnationKnownToPeers">See <see cref="NodeHost.IncarnationKnownToPeers"/>.</param>
+internal readonly record struct IncarnationEnd(int Code, NextConfiguration? Next, ulong IncarnationKnownToPeers = 0)
 {
     /// <summary>
     /// The disk reserve that must be restored before the next incarnation starts, or null to start at once.
@@ -45,7 +45,7 @@ internal sealed class NodeIncarnation(
     private Departing? _departure;
 
     // If peers have refused this incarnation, the highest incarnation number that they remember; otherwise zero.
-    private ulong _refusedUpTo;
+    private ulong _incarnationKnownToPeers;
 
     /// <summary>How the previous incarnation in this process ended.</summary>
     public IncarnationEnd PreviousEnd { get; init; }
@@ -78,7 +78,7 @@ internal sealed class NodeIncarnation(
         if (agreed is null && files.FindReplacementFor(file) is { } replacement)
             return new IncarnationEnd(Code: 0, replacement);
         var key = options.LoadKey(settings, configuration);
-        configuration = configuration with { Agreed = agreed ?? RevisionOf(file, files) };
+        configuration = configuration with { Agreed = agreed ?? DetermineRevision(file, files) };
         // Mark the fence devices that cut only storage, as their agents declare now or have declared before.
         var unfencing = new UnfencingAgents(data.Location);
         using (var devices = new FenceBench(configuration, options.FenceAgentFolder))
@@ -147,7 +147,7 @@ internal sealed class NodeIncarnation(
         var stopped = port.StopAsync();
         await stopped.WaitAsync(WriteTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (stopped.IsCompleted)
-            return end ?? new IncarnationEnd(Code: 0, port.Running, _refusedUpTo) { IsUnwritten = port.IsUnwritten };
+            return end ?? new IncarnationEnd(Code: 0, port.Running, _incarnationKnownToPeers) { IsUnwritten = port.IsUnwritten };
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
         // Keep the exit code if the process was to end anyway.
         if (end is { Next: null } exit) return exit;
@@ -158,7 +158,7 @@ internal sealed class NodeIncarnation(
     /// Returns the revision that the file comes from. For a file that was edited by hand after a revision, the result
     /// has that revision's number, an empty text, and a hash of the votes that the revision had before the edit.
     /// </summary>
-    private AgreedText RevisionOf(byte[] file, ConfigurationFiles files)
+    private AgreedText DetermineRevision(byte[] file, ConfigurationFiles files)
     {
         var agreed = files.FindRevision(file);
         var wasEdited = agreed is { Number: > 0, Text: "" };
@@ -176,7 +176,7 @@ internal sealed class NodeIncarnation(
             AdoptsOrphans = Environment.ProcessId == 1,
             ProtocolLevels = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
             Evidence = new RevisionFile(options.ConfigPath).Evidence,
-            RefusedUpTo = PreviousEnd.RefusedUpTo,
+            IncarnationKnownToPeers = PreviousEnd.IncarnationKnownToPeers,
             DiskProgram = DiskProcess.Program,
             Guard = Guard,
         };
@@ -206,7 +206,7 @@ internal sealed class NodeIncarnation(
         };
         events.IncarnationEnded += reason =>
         {
-            if (reason is IncarnationRefused refused) _refusedUpTo = Math.Max(_refusedUpTo, refused.Last);
+            if (reason is IncarnationRefused refused) _incarnationKnownToPeers = Math.Max(_incarnationKnownToPeers, refused.Last);
             if (reason is UnfencingLearned learned) UnfencingAgents.Learn(learned.Agent);
             _ended.TrySetResult(null);
         };
@@ -239,7 +239,7 @@ internal sealed class NodeIncarnation(
             {
                 var pause = Task.Delay(AgentScopes.GetRetryDelay(port.Cluster, retries));
                 if (await Task.WhenAny(_ended.Task, pause).ConfigureAwait(false) != pause) return;
-                if (await node.FindMisjudgedDeviceAsync().ConfigureAwait(false) is not { } device) continue;
+                if (await node.FindMisclassifiedDeviceAsync().ConfigureAwait(false) is not { } device) continue;
                 log.Notice("agents", $"the agent of {device.Id} now asks for unfencing, so this node starts again");
                 _ended.TrySetResult(null);
             }

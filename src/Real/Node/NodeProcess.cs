@@ -52,7 +52,7 @@ public static class NodeProcess
 
     /// <summary>Runs one incarnation after another, until one ends for good. Returns the exit code.</summary>
     private static async Task<int> RunIncarnationsAsync(
-        NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream log, NodeLog startupLog,
+        NodeProcessOptions options, Func<byte[], string, NodeSettings> parseFile, Stream log, NodeLog startupLog,
         StopSignals signals, PriorityGuard? guard)
     {
         // The cluster file for the next incarnation, and its revision. The revision is null at first, so that the first
@@ -66,15 +66,15 @@ public static class NodeProcess
         var hasRun = false;
         while (true)
         {
-            var settings = read(file, options.ConfigPath);
+            var settings = parseFile(file, options.ConfigPath);
             LogRemarks(settings.Remarks, startupLog);
             if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
-            var incarnation = new NodeIncarnation(options, read, log, signals) { PreviousEnd = end, Guard = guard };
+            var incarnation = new NodeIncarnation(options, parseFile, log, signals) { PreviousEnd = end, Guard = guard };
             // An incarnation normally waits for an address that the machine does not have yet. A node that has run must
             // not wait for a changed address, because its resources are still running. It fails at once instead, and
             // the catch below goes back to the previous file.
             var hasFallback = hasRun && fallbackFile is not null
-                && !HaveSameAddresses(read(fallbackFile, options.ConfigPath), settings);
+                && !HaveSameAddresses(parseFile(fallbackFile, options.ConfigPath), settings);
             var wait = new AddressWait(startupLog, signals.StopRequested) { HasFallback = hasFallback };
             try
             {

@@ -31,10 +31,10 @@ internal sealed class RunningChild
     private readonly CappedOutput _output;
     private readonly CappedOutput _error;
     private readonly byte[] _input;
-    private readonly int _process;
+    private readonly int _processId;
 
     /// <summary>Sends a signal like <c>kill(2)</c>, where a negative id addresses the whole process group.</summary>
-    private readonly Func<int, int, int> _signal;
+    private readonly Func<int, int, int> _sendSignal;
     private readonly TimeProvider _time;
     private int _inputBytesWritten;
 
@@ -49,8 +49,8 @@ internal sealed class RunningChild
     {
         _output = new CappedOutput(spec.MaxOutput);
         _error = new CappedOutput(spec.MaxOutput);
-        _process = process;
-        _signal = signal;
+        _processId = process;
+        _sendSignal = signal;
         _time = time;
         _input = Encoding.UTF8.GetBytes(spec.Input);
         Handle = handle;
@@ -62,7 +62,7 @@ internal sealed class RunningChild
     }
 
     /// <summary>The child's process id, which is also the id of its process group.</summary>
-    public int Process => _process;
+    public int Process => _processId;
 
     /// <summary>A pidfd, which becomes readable when the process has exited.</summary>
     public int Handle { get; }
@@ -156,7 +156,7 @@ internal sealed class RunningChild
     {
         if (_time.GetTimestamp() < _deadline) return false;
         if (_signalsSent == KillSent) return true;
-        _ = _signal(-_process, _signalsSent == 0 ? Libc.Terminate : Libc.Kill);
+        _ = _sendSignal(-_processId, _signalsSent == 0 ? Libc.Terminate : Libc.Kill);
         _signalsSent++;
         _hasTimedOut = true;
         _deadline = _time.GetTimestamp() + ToTicks(Grace);
@@ -168,7 +168,7 @@ internal sealed class RunningChild
     /// </summary>
     public void Kill()
     {
-        _ = _signal(-_process, Libc.Kill);
+        _ = _sendSignal(-_processId, Libc.Kill);
         _signalsSent = KillSent;
         _deadline = _time.GetTimestamp() + ToTicks(Grace);
     }
@@ -220,13 +220,13 @@ internal sealed class RunningChild
     {
         // Processes of the group that ignored the first signal must not outlive a timeout. The unreaped leader still
         // holds the group's id, so this cannot hit an unrelated process.
-        if (_signalsSent > 0) _ = _signal(-_process, Libc.Kill);
+        if (_signalsSent > 0) _ = _sendSignal(-_processId, Libc.Kill);
         int result;
         int status;
-        do result = Libc.Wait(_process, out status, options: 0);
+        do result = Libc.Wait(_processId, out status, options: 0);
         while (result < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted);
         // A lost exit code would read as success.
-        Invariant.That(result == _process);
+        Invariant.That(result == _processId);
         CloseAll([Handle]);
         return status;
     }

@@ -29,7 +29,7 @@ internal sealed class ControlCommands
     private readonly RealNode _node;
     private readonly NodeEvents _events;
     private readonly Func<string, ClusterConfiguration?> _parseChange;
-    private readonly Func<NextConfiguration> _running;
+    private readonly Func<NextConfiguration> _getRunningConfiguration;
 
     /// <param name="running">The cluster file that the node runs.</param>
     /// <param name="parseChange">Returns the cluster of a stored change, or null if the change is invalid.</param>
@@ -39,7 +39,7 @@ internal sealed class ControlCommands
     {
         _parseChange = parseChange;
         _node = node;
-        _running = running;
+        _getRunningConfiguration = running;
         _events = events;
     }
 
@@ -48,7 +48,7 @@ internal sealed class ControlCommands
     public Task<ControlAnswer> ExecuteAsync(ControlRequest request, string caller) => request.Do switch
     {
         "status" => ReportStatusAsync(request),
-        "configuration" => Task.FromResult(Send(_running())),
+        "configuration" => Task.FromResult(Send(_getRunningConfiguration())),
         "without-key" or "without-former-key" => FindWithoutKeyAsync(request.Do != "without-key"),
         "cib" => ReportCibAsync(),
         "foresee-ticket" => PreviewAsync(
@@ -129,13 +129,13 @@ internal sealed class ControlCommands
         // Clients of this protocol expect a move to stay in force even if it cannot happen now, as a forced one does.
         var isForced = request.Force || kind.Action == OperatorAction.Move;
         // This protocol cannot name an incarnation ("life"), so a leave applies to whichever one is running.
-        var order = new OrderGiven(
+        var command = new OrderGiven(
             kind.Action, node, id, timeout, IsToBeCarriedOut: !request.NoWait,
             Lifetime: lifetime, IsForAnyLife: true, IsForced: isForced)
         {
             Caller = caller,
         };
-        return RunAsync(order);
+        return RunAsync(command);
     }
 
     /// <summary>Submits an operator's command, and translates its answer.</summary>

@@ -34,11 +34,11 @@ internal static class LegacyStatusTranslator
             Stable: details.IsStable,
             KnowsAll: knowsAll,
             Standby: NamesWhere(summary => summary.IsStandby),
-            Fencing: FencingOf(details, knownOff),
+            Fencing: TranslateFencing(details, knownOff),
             Resources: [.. from resource in status.Resources from name in listedNodes select Translate(resource, name)],
-            Groups: [.. status.Resources.DistinctBy(resource => resource.Group).Select(GroupOf)],
+            Groups: [.. status.Resources.DistinctBy(resource => resource.Group).Select(TranslateGroup)],
             Missing: details.Missing,
-            Counters: CountersOf(node))
+            Counters: ReadCounters(node))
         {
             Strangers = details.Mismatches,
             Maintenance = NamesWhere(summary => summary.IsInMaintenance),
@@ -77,7 +77,7 @@ internal static class LegacyStatusTranslator
     }
 
     /// <summary>Builds a group's status from its first resource, which carries the values of the group.</summary>
-    private static GroupStatus GroupOf(ResourceSummary first) => new(first.Group, first.IsDisabled, first.Obstacle)
+    private static GroupStatus TranslateGroup(ResourceSummary first) => new(first.Group, first.IsDisabled, first.Obstacle)
     {
         Unmanaged = !first.IsManaged,
         InClone = first.InClone is { } clone ? new(clone.Id, clone.IsUnique, clone.IsPromotable) : null,
@@ -90,7 +90,7 @@ internal static class LegacyStatusTranslator
             PromotedOnly = location.IsPromotedOnly,
         };
 
-    private static FencingStatus FencingOf(StatusDetails details, string[] knownOff)
+    private static FencingStatus TranslateFencing(StatusDetails details, string[] knownOff)
     {
         // The details list the pending operations first. The legacy history has the others in reverse order.
         var pending = details.Fencing.TakeWhile(each => each.Outcome == FenceLine.Pending).ToList();
@@ -106,7 +106,7 @@ internal static class LegacyStatusTranslator
         };
     }
 
-    private static NodeCounters CountersOf(RealNode node)
+    private static NodeCounters ReadCounters(RealNode node)
     {
         var network = node.Network.Counters;
         var faults = Enum.GetValues<FrameFault>().Where(fault => network[fault] > 0)

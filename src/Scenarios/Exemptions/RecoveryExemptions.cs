@@ -118,9 +118,9 @@ internal sealed class RecoveryExemptions(RecoveryContext recovery)
     public bool ExcusesSite(ITruth home, IEnumerable<ResourceGroup> groups)
     {
         var applicable =
-            from owner in groups
-            let nodes = recovery.Runnable.FindForGroup(owner)
-            from each in ForRole(owner, recovery.Core, Role.Started)
+            from resourceGroup in groups
+            let nodes = recovery.Runnable.FindForGroup(resourceGroup)
+            from each in ForRole(resourceGroup, recovery.Core, Role.Started)
             where SiteExemptions.Contains(each.Why) && CoversGroup(each.Why, each.Nodes, nodes)
             select each.Why;
         return home.Exempts(applicable.FirstOrDefault());

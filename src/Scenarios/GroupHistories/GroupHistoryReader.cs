@@ -28,7 +28,7 @@ public static class GroupHistoryReader
     public static GroupHistoryRead Read(TextReader lines, string fileName)
     {
         var entries = new List<GroupEntry>();
-        var messages = new HashSet<string>();
+        var sentMessages = new HashSet<string>();
         for (var lineNumber = 1; lines.ReadLine() is { } line; lineNumber++)
         {
             if (string.IsNullOrWhiteSpace(line)) continue;
@@ -37,7 +37,7 @@ public static class GroupHistoryReader
                 if (lineNumber > MaxLines) throw new FormatException($"more than {MaxLines} lines");
                 using var parsed = JsonDocument.Parse(line);
                 entries.Add(ReadEntry(parsed.RootElement) with { Line = lineNumber });
-                if (entries[^1] is GroupSentEntry { Message: var message } && !messages.Add(message))
+                if (entries[^1] is GroupSentEntry { Message: var message } && !sentMessages.Add(message))
                     throw new FormatException($"message '{message}' was sent before; each needs a name of its own");
             }
             catch (Exception exception) when (exception is JsonException or FormatException)
@@ -48,7 +48,7 @@ public static class GroupHistoryReader
 
         return entries.Count == 0
             ? new GroupHistoryRead(Entries: [], $"{fileName}: it is empty")
-            : new GroupHistoryRead(SortSendsBeforeDeliveries(entries, messages), Error: "");
+            : new GroupHistoryRead(SortSendsBeforeDeliveries(entries, sentMessages), Error: "");
     }
 
     private static GroupEntry ReadEntry(JsonElement entry)

@@ -74,11 +74,11 @@ internal static class LinkYaml
         .AddUnless(change.DropLarger is null, "drop-larger", AmountText.WriteSize(change.DropLarger ?? 0));
 
     /// <summary>Writes the endpoints of a link.</summary>
-    /// <param name="defaultValue">The default of <c>both-ways</c>.</param>
+    /// <param name="bothWaysByDefault">The default of <c>both-ways</c>.</param>
     public static MappingBuilder WriteEndpoints(
-        SelectorWriter nodes, NodeSelector from, NodeSelector to, bool bothWays, bool defaultValue = false) =>
+        SelectorWriter nodes, NodeSelector from, NodeSelector to, bool bothWays, bool bothWaysByDefault = false) =>
         new MappingBuilder()
             .Add("from", nodes.Write(from))
             .Add("to", nodes.Write(to))
-            .AddFlag("both-ways", bothWays, defaultValue);
+            .AddFlag("both-ways", bothWays, bothWaysByDefault);
 }

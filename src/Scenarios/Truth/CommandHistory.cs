@@ -116,7 +116,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     }
 
     /// <param name="expiresAt">The date at which a move or a ban ends; zero for none.</param>
-    public void OnGroupCommand(OperatorAction action, int group, NodeId node, NodeSet all, long expiresAt)
+    public void OnGroupCommand(OperatorAction action, int group, NodeId node, NodeSet allNodes, long expiresAt)
     {
         var commands = GetGroupCommands(group);
         commands.ChangedAt = settling.Now;
@@ -124,11 +124,11 @@ internal sealed class CommandHistory(SettlingTracker settling)
         switch (action)
         {
             case OperatorAction.Disable or OperatorAction.Enable:
-                commands.Disabled.SetActive(action == OperatorAction.Disable ? all : NodeSet.Empty);
+                commands.Disabled.SetActive(action == OperatorAction.Disable ? allNodes : NodeSet.Empty);
                 break;
             case OperatorAction.Restart or OperatorAction.Reload:
                 // These stop the group only for a moment.
-                commands.Disabled.Mark(all);
+                commands.Disabled.Mark(allNodes);
                 break;
             case OperatorAction.Ban:
                 commands.Banned.SetActive(commands.Banned.Active + node);
@@ -136,11 +136,11 @@ internal sealed class CommandHistory(SettlingTracker settling)
                 if (expiresAt != 0) commands.Banned.SetActive(commands.Banned.Active - node);
                 break;
             case OperatorAction.Move:
-                commands.Moved.SetActive(all - node);
+                commands.Moved.SetActive(allNodes - node);
                 commands.MoveExpiresAt = expiresAt;
                 break;
             case OperatorAction.Switchover or OperatorAction.ForcePromote:
-                commands.Moved.Mark(all - node);
+                commands.Moved.Mark(allNodes - node);
                 break;
             case OperatorAction.Unmove:
                 commands.Banned.SetActive(NodeSet.Empty);
@@ -155,7 +155,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
                 break;
             default:
                 // Any other command, such as a cleanup, may free a node that a failure has put in standby.
-                _freed.Mark(all);
+                _freed.Mark(allNodes);
                 break;
         }
     }
@@ -184,7 +184,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     }
 
     /// <summary>Records a change of the cluster file, which may make room on any node.</summary>
-    public void OnFileChanged(NodeSet all) => _freed.Mark(all);
+    public void OnFileChanged(NodeSet allNodes) => _freed.Mark(allNodes);
 
     /// <summary>
     /// Records whether a node's disk is full. A full disk justifies moving groups away, just as a standby does.

@@ -253,11 +253,11 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         // A fencing request, or a disk write that will fail, may still be in progress and take a core node down again.
         // So start the nodes once more later. Until then, keep the run going while too few of them are up, because a
         // run that ended in that state would say nothing about invariant L1.
-        var hasChecked = false;
-        _stage.IsRecoveryPending = () => !hasChecked && !CanHaveQuorum(FindNodes(_stage.Facts.IsUp) & core);
+        var hasStartedAgain = false;
+        _stage.IsRecoveryPending = () => !hasStartedAgain && !CanHaveQuorum(FindNodes(_stage.Facts.IsUp) & core);
         _stage.Schedule(RequestDrainTime, () =>
         {
-            hasChecked = true;
+            hasStartedAgain = true;
             StartCoreNodes(core);
         });
     }

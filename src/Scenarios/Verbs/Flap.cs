@@ -74,7 +74,7 @@ public sealed record Flap(
     public override bool IsEndedBy(Verb later) => later is Heal { HealsAllNodes: true };
 
     internal override YamlNode Write(StepWriter steps) => LinkYaml
-        .WriteEndpoints(steps.Nodes, From, To, BothWays, defaultValue: true)
+        .WriteEndpoints(steps.Nodes, From, To, BothWays, bothWaysByDefault: true)
         .AddSpan("up", Up)
         .AddSpan("down", Down)
         .Mapping;

@@ -235,13 +235,13 @@ internal sealed class CausalWalk(RecordedRun run)
         var before = run.StepsUpTo(step.Number - 1, step.Node)
             .Where(earlier => earlier.Component == step.Component)
             .Select(earlier => earlier.Happened).OfType<FencingChanged>().FirstOrDefault();
-        var off = changed.KnownOff - (before?.KnownOff ?? NodeSet.Empty);
-        if (off.IsEmpty) return;
+        var newlyOff = changed.KnownOff - (before?.KnownOff ?? NodeSet.Empty);
+        if (newlyOff.IsEmpty) return;
         var alive = NodeSet.Empty;
-        foreach (var node in off)
+        foreach (var node in newlyOff)
             if (run.HasPower(node, step.Number))
                 alive += node;
-        var text = $"takes {run.NamesOf(off)} for off"
+        var text = $"takes {run.NamesOf(newlyOff)} for off"
             + (alive.IsEmpty ? "" : $", although {run.NamesOf(alive)} {(alive.Count == 1 ? "has" : "have")} power");
         var weight = alive.IsEmpty ? ClueWeights.Fencing : ClueWeights.WrongBelief;
         _clues.Add(new Clue(step.Number, recorded.Time, step.Node, text, weight));

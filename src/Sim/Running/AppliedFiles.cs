@@ -78,10 +78,10 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
     /// </summary>
     private void ExpectImpliedActions(ClusterConfiguration edited, ClusterChange change)
     {
-        var orders = world.Truth.CommandRecorder;
-        if (change.Removed is { } removedGroup) orders.Record(OperatorAction.Disable, node: default, removedGroup);
+        var recorder = world.Truth.CommandRecorder;
+        if (change.Removed is { } removedGroup) recorder.Record(OperatorAction.Disable, node: default, removedGroup);
         if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed)
-            orders.Record(OperatorAction.Enable, node: default, restoredGroup);
+            recorder.Record(OperatorAction.Enable, node: default, restoredGroup);
         if (change.Alias != _lastChange.Alias)
         {
             // An alias gives a group other ids. Introducing the new alias and dropping the old one both change ids.
@@ -93,11 +93,11 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
                     || (kind == AliasKind.Rename
                         && edited.Groups[group].Members.Any(each => each.Parameters.Count == 0));
                 if (causesRestart)
-                    orders.Record(OperatorAction.Restart, node: default, edited.Groups[group].Members[0].Index);
+                    recorder.Record(OperatorAction.Restart, node: default, edited.Groups[group].Members[0].Index);
             }
         }
 
-        orders.RecordPreferenceChange(_lastChange.Preferred, change.Preferred);
-        orders.Record(world.EditedConfigurations[^1], edited);
+        recorder.RecordPreferenceChange(_lastChange.Preferred, change.Preferred);
+        recorder.Record(world.EditedConfigurations[^1], edited);
     }
 }

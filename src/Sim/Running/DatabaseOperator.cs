@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// node, for two minutes.
 /// </summary>
 internal sealed class DatabaseOperator(
-    World world, ActionScheduler script, IClusterEditor editor, int resource, SimReplication copies)
+    World world, ActionScheduler script, IClusterEditor editor, int resource, SimReplication replication)
 {
     /// <summary>At one request per <see cref="PollInterval"/>, the operator gives up after two minutes.</summary>
     private const int MaxRequests = 240;
@@ -28,14 +28,14 @@ internal sealed class DatabaseOperator(
         // A restore without a target time gets the current time, and the simulator notes which writes it is to keep.
         if (goal is { Task: DatabaseTask.Restore, Time: 0 })
         {
-            copies.Writes.RecordRestoreTarget(date);
+            replication.Writes.RecordRestoreTarget(date);
             goal = goal with { Time = date };
         }
 
         if (goal?.Task == DatabaseTask.Upgrade) goal = goal with { Place = new(SimReplication.FirstVersion + 1) };
-        copies.Writes.IsUpgradeUndoRequested |= goal?.Task == DatabaseTask.Undo;
+        replication.Writes.IsUpgradeUndoRequested |= goal?.Task == DatabaseTask.Undo;
         world.Operators.HasSentAny = true;
-        Send(new DatabaseOrder(copies.NextId(), _resourceId, goal, Date: date));
+        Send(new DatabaseOrder(replication.NextId(), _resourceId, goal, Date: date));
     }
 
     /// <summary>Sends the order, and repeats it until the cluster either objects or accepts it.</summary>

@@ -24,7 +24,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private readonly WorldFacts _facts;
     private readonly ActionScheduler _script;
     private readonly SimStage _stage;
-    private readonly ComponentStatusWatcher _story;
+    private readonly ComponentStatusWatcher _statusWatcher;
     private readonly SharedArbiterConnection _arbiters;
 
     // Cached, so that a wake-up allocates no delegate.
@@ -60,7 +60,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         // The other site has no steps of its own, so none is ever done.
         _facts = new WorldFacts(World, _ => false);
         _script = new ActionScheduler(World.Simulation);
-        _story = new ComponentStatusWatcher(_facts, testbed.Story, World.Report);
+        _statusWatcher = new ComponentStatusWatcher(_facts, testbed.Story, World.Report);
         var forwardingLog = new ActionLog
         {
             ForwardTo = action => actions.Add(action with { Verb = new OtherClusterVerb(action.Verb, cluster) }),
@@ -132,7 +132,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     {
         var isOnlyRaised = World.Truth.ChangedAspects == Aspect.Raised;
         World.Truth.ChangedAspects = Aspect.None;
-        _story.Check();
+        _statusWatcher.Check();
         World.Truth.ClearNewEvents();
         _script.RunReadyActions();
 
@@ -160,7 +160,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     /// Cuts this site off from the arbiters, crashes it, or has it take the ticket by force. Returns the action that
     /// undoes that.
     /// </summary>
-    private Action Do(OtherSiteAction act, string ticket)
+    private Action PerformAction(OtherSiteAction act, string ticket)
     {
         var nodes = World.Configuration.AllNodes;
         switch (act)
@@ -212,7 +212,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         public Action Perform(OtherSiteAction act)
         {
             Action undo = () => { };
-            site.RunInWorld(_ => undo = site.Do(act, ticket.Id));
+            site.RunInWorld(_ => undo = site.PerformAction(act, ticket.Id));
             return () => site.RunInWorld(_ => undo());
         }
     }

@@ -43,7 +43,7 @@ internal sealed class ScenarioRun
     private readonly StepDriver _steps;
     private readonly PromiseJudge _invariants;
     private readonly MeterPanel _meters;
-    private readonly ComponentStatusWatcher _story;
+    private readonly ComponentStatusWatcher _statusWatcher;
     private readonly WorkloadDriver _workloads;
     private readonly CommandWorkloadRunner _commands;
     private readonly ActionLog _actions = new();
@@ -69,13 +69,13 @@ internal sealed class ScenarioRun
     private TimeSpan _limit;
 
     // The time of the last change of any kind.
-    private long _lastChange;
+    private long _lastChangeAt;
 
     // The time of the last change that counts as activity, which a lease renewal does not.
-    private long _calmSince;
+    private long _lastActivityAt;
 
     // For a run with applications: the last end check at which steps or invariants were still incomplete.
-    private long _lastIncomplete;
+    private long _lastIncompleteAt;
     private long _nextEndCheck;
 
     // The claims' deadline for which an observation was last scheduled; -1 for none.
@@ -114,7 +114,7 @@ internal sealed class ScenarioRun
             scenario.Expect,
             offence => _world.Report(node: null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_facts, scenario.Testbed);
-        _story = new ComponentStatusWatcher(_facts, scenario.Testbed.Story, _world.Report);
+        _statusWatcher = new ComponentStatusWatcher(_facts, scenario.Testbed.Story, _world.Report);
         _stage = new SimStage(
             _world, _facts, _script, _actions, _invariants.Excuse, _invariants.Fail, () => _isStopped = true)
         {
@@ -245,14 +245,14 @@ internal sealed class ScenarioRun
     {
         var changed = _world.Truth.ChangedAspects;
         _world.Truth.ChangedAspects = Aspect.None;
-        _lastChange = _world.Simulation.Now;
+        _lastChangeAt = _world.Simulation.Now;
 
         // Lease renewals do not count as activity: they come every few seconds, and would keep the run going until its
         // limit.
         if (changed != Aspect.Raised || _facts.NewlyRaised.Any(each => each.Raised is not TicketLeasesChanged))
-            _calmSince = _lastChange;
-        var now = new TimeSpan(_lastChange);
-        _story.Check();
+            _lastActivityAt = _lastChangeAt;
+        var now = new TimeSpan(_lastChangeAt);
+        _statusWatcher.Check();
         _invariants.Look(changed);
         _workloads.Check(changed);
         // Claims and meters stop observing once their results are final. An observer takes the place of the meters.
@@ -297,7 +297,7 @@ internal sealed class ScenarioRun
     {
         var now = _world.Simulation.Now;
         // The claims' failures change only when a change is observed, so they are counted only then.
-        var claimFailures = now == _lastChange ? _claims.LivenessFailures : _recordedLivenessFailures.Claims;
+        var claimFailures = now == _lastChangeAt ? _claims.LivenessFailures : _recordedLivenessFailures.Claims;
         RecordStandstillIfNewFailure(claimFailures);
         if (_isStopped) return true;
         if (now >= _limit.Ticks) return IsOverAtLimit(now);
@@ -332,16 +332,16 @@ internal sealed class ScenarioRun
         if (_options.Observer is not null) return false;
         _invariants.Poll();
         // Advance returns true when the epilogue has ended.
-        if (_epilogue is not null) return _epilogue.Advance(new TimeSpan(now), now - _calmSince >= QuietPeriod);
+        if (_epilogue is not null) return _epilogue.Advance(new TimeSpan(now), now - _lastActivityAt >= QuietPeriod);
         var hasApplications = _advancePrograms is not null;
-        if (hasApplications && !(AreStepsOver && AreInvariantsComplete(now))) _lastIncomplete = now;
+        if (hasApplications && !(AreStepsOver && AreInvariantsComplete(now))) _lastIncompleteAt = now;
         if (!AreStepsOver || !IsSettled(now)) return false;
         var hasEpilogueBegun = TryBeginEpilogue(now);
         return !hasEpilogueBegun;
     }
 
     private bool HasFailed(long now) =>
-        _invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChange && _claims.AnyFailed);
+        _invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChangeAt && _claims.AnyFailed);
 
     /// <summary>
     /// Starts the epilogue if the run needs one, and returns whether it is now running. It is skipped for a rehearsal,
@@ -355,7 +355,7 @@ internal sealed class ScenarioRun
         _scenarioResults = FinishClaimsAndMeters(new TimeSpan(now));
         if (_scenarioResults.Claims.Any(each => each.Verdict != Verdict.Held)) return false;
         var administrator = _options.HasOperator ? new SimAdministrator(_world, _stage, _invariants.Excuse) : null;
-        _epilogue = new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _calmSince >= QuietPeriod);
+        _epilogue = new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _lastActivityAt >= QuietPeriod);
         var hasEndedAtOnce = _epilogue.Advance(new TimeSpan(now), isCalm: true);
         if (hasEndedAtOnce) return false;
         _limit = new TimeSpan(now) + Epilogue.Limit;
@@ -390,7 +390,7 @@ internal sealed class ScenarioRun
     private bool AreInvariantsComplete(long now) => _invariants.IsComplete(new TimeSpan(now) - _steps.LastActivity);
 
     private bool HasBeenQuiet(long now) =>
-        now - _calmSince >= QuietPeriod || (_advancePrograms is not null && now - _lastIncomplete >= MaxTimeAfterWork);
+        now - _lastActivityAt >= QuietPeriod || (_advancePrograms is not null && now - _lastIncompleteAt >= MaxTimeAfterWork);
 
     private bool IsSettled(long now) => AreInvariantsComplete(now) && HasBeenQuiet(now) && _claims.AllDecided
         && _world.Configuration.RemoteNodes.Where(IsAboutToDetach).IsEmpty && !HasLatentFault() && now >= _earliestEnd;

@@ -53,23 +53,23 @@ public static class Shrinker
             failedRun = reproduction.Run;
             search = ShrinkSearch.None;
         }
-        var trials = new CandidateTester(failure, options, budget, search, scenario.ReadWith)
+        var tester = new CandidateTester(failure, options, budget, search, scenario.ReadWith)
         {
             // An application may need all of its nodes, and would fail for an unrelated reason with fewer.
             MinNodes = scenario.Testbed.Slices.Any(slice => slice.Programs is not null)
                 ? scenario.Cluster.AllNodes.Count
                 : 0,
         };
-        SelectStartingScenario(trials, scenario, startSeed, failedRun);
-        for (var round = 0; round < MaxRounds && !trials.IsBudgetExhausted; round++)
+        SelectStartingScenario(tester, scenario, startSeed, failedRun);
+        for (var round = 0; round < MaxRounds && !tester.IsBudgetExhausted; round++)
         {
-            var before = trials.SmallestFile;
-            if (budget.KeepsCluster) StepRemovalPass.Run(trials);
-            else RunAllPasses(trials);
-            if (ReferenceEquals(before, trials.SmallestFile)) break;
+            var before = tester.SmallestFile;
+            if (budget.KeepsCluster) StepRemovalPass.Run(tester);
+            else RunAllPasses(tester);
+            if (ReferenceEquals(before, tester.SmallestFile)) break;
         }
 
-        return BuildResult(trials, scenario, seed, failedRun);
+        return BuildResult(tester, scenario, seed, failedRun);
     }
 
     /// <summary>
@@ -94,57 +94,57 @@ public static class Shrinker
     /// original steps.
     /// </summary>
     private static void SelectStartingScenario(
-        CandidateTester trials, Scenario scenario, ulong seed, RunResult failedRun)
+        CandidateTester tester, Scenario scenario, ulong seed, RunResult failedRun)
     {
-        var focused = ScenarioExpander.NarrowToFailure(scenario, seed, trials.Failure);
+        var narrowed = ScenarioExpander.NarrowToFailure(scenario, seed, tester.Failure);
         // Try the exact times first. Then delay each step by one tick more than the previous one, so that a step which
         // a condition had triggered still runs after the event that made the condition true. Only that last try uses
         // other seeds.
         foreach (var extraDelay in (ReadOnlySpan<TimeSpan>)[TimeSpan.Zero, TimeSpan.FromTicks(1)])
         {
-            var expanded = ScenarioExpander.Expand(focused, failedRun, trials.Failure, extraDelay);
+            var expanded = ScenarioExpander.Expand(narrowed, failedRun, tester.Failure, extraDelay);
             var isLast = extraDelay > TimeSpan.Zero;
             if (expanded is null) break;
-            if (trials.TryStartFrom(ScenarioWriter.BuildTree(expanded), seed, isLast ? MaxOtherSeeds : 0)) return;
+            if (tester.TryStartFrom(ScenarioWriter.BuildTree(expanded), seed, isLast ? MaxOtherSeeds : 0)) return;
         }
 
-        if (trials.TryStartFrom(ScenarioWriter.BuildTree(focused), seed)) return;
+        if (tester.TryStartFrom(ScenarioWriter.BuildTree(narrowed), seed)) return;
         // Keep all expectations: another claim may have kept the run going until this one failed.
-        if (trials.TryStartFrom(ScenarioWriter.BuildTree(focused with { Expect = scenario.Expect }), seed)) return;
-        throw new InvariantViolation($"seed {seed} does not break {trials.Failure.Id} a second time");
+        if (tester.TryStartFrom(ScenarioWriter.BuildTree(narrowed with { Expect = scenario.Expect }), seed)) return;
+        throw new InvariantViolation($"seed {seed} does not break {tester.Failure.Id} a second time");
     }
 
-    private static void RunAllPasses(CandidateTester trials)
+    private static void RunAllPasses(CandidateTester tester)
     {
-        TimeLimitPass.Run(trials);
-        KeyRemovalPass.RemoveWorkloads(trials);
-        StepRemovalPass.Run(trials);
-        EntityRemovalPass.Run(trials);
-        KeyRemovalPass.Run(trials);
-        StepTimePass.Run(trials);
-        DurationPass.Run(trials);
-        TimeLimitPass.Run(trials);
+        TimeLimitPass.Run(tester);
+        KeyRemovalPass.RemoveWorkloads(tester);
+        StepRemovalPass.Run(tester);
+        EntityRemovalPass.Run(tester);
+        KeyRemovalPass.Run(tester);
+        StepTimePass.Run(tester);
+        DurationPass.Run(tester);
+        TimeLimitPass.Run(tester);
     }
 
-    private static ShrinkResult BuildResult(CandidateTester trials, Scenario scenario, ulong seed, RunResult failedRun)
+    private static ShrinkResult BuildResult(CandidateTester tester, Scenario scenario, ulong seed, RunResult failedRun)
     {
-        var file = trials.SmallestFile.With("seeds", MappingBuilder.Word($"{trials.Seed}"));
+        var file = tester.SmallestFile.With("seeds", MappingBuilder.Word($"{tester.Seed}"));
         var text = YamlWriter.Write(file);
         var shrunk = ScenarioReader.Read(text, scenario.FileName, scenario.ReadWith).Value;
-        if (shrunk is null || trials.FailingRun is not { } run)
+        if (shrunk is null || tester.FailingRun is not { } run)
             throw new InvariantViolation("a shrunk scenario cannot be read back");
         var before = ShrinkSize.Of(scenario, failedRun);
         var after = ShrinkSize.Of(shrunk, run);
-        var finalFailure = Failure.FirstOf(run) ?? trials.Failure;
-        var needsSearch = trials.Search != ShrinkSearch.None;
-        var searchNote = needsSearch ? $", searched with {trials.Search.Words}" : "";
+        var finalFailure = Failure.FirstOf(run) ?? tester.Failure;
+        var needsSearch = tester.Search != ShrinkSearch.None;
+        var searchNote = needsSearch ? $", searched with {tester.Search.Words}" : "";
         var header =
-            $"# Breaks {finalFailure.Id} with seed {trials.Seed}{searchNote}: {OneLine(finalFailure.Explanation)}\n"
+            $"# Breaks {finalFailure.Id} with seed {tester.Seed}{searchNote}: {OneLine(finalFailure.Explanation)}\n"
                 + $"# Shrunk from {scenario.FileName} with seed {seed}: "
                 + $"{before.Faults} fault{(before.Faults == 1 ? "" : "s")} became {after.Faults}.\n";
         return new ShrinkResult(
-            header + text, trials.Seed, needsSearch, finalFailure, before, after, trials.RunCount,
-            !trials.IsBudgetExhausted);
+            header + text, tester.Seed, needsSearch, finalFailure, before, after, tester.RunCount,
+            !tester.IsBudgetExhausted);
     }
 
     private static string OneLine(string text) => text.ReplaceLineEndings(" ");

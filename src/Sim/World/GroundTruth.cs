@@ -321,14 +321,14 @@ internal sealed class GroundTruth
         if (IsActive(resource, node)) return;
         // A start reads the current settings, just as a reload does.
         OnReloaded(resource, node);
-        var owner = _resources[resource].Owner;
+        var previousOwner = _resources[resource].Owner;
         _resources[resource].Started(node, _world.Simulation.Now);
         _databases[resource]?.Refresh();
         Keeper(resource, node)?.Start();
-        if (owner is not null)
+        if (previousOwner is not null)
         {
             var moveProbe = _resources[resource].TakeoverNow ? ManagerProbes.TakenOver : ManagerProbes.MovedInOrder;
-            _world.CoverageCounter.Coverage.Count(owner == node ? ManagerProbes.RestartInPlace : moveProbe);
+            _world.CoverageCounter.Coverage.Count(previousOwner == node ? ManagerProbes.RestartInPlace : moveProbe);
         }
         _world.Report(node, new ResourceChanged(resource, ResourceChange.Start));
     }

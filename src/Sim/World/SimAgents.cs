@@ -23,7 +23,7 @@ namespace Ocf.Sim;
 internal sealed class SimAgents : IAgentRunner, IWorldPart
 {
     // The codes of the events that this class schedules.
-    private const int Ended = 0;
+    private const int EndedCode = 0;
     private const int TimedOutCode = 1;
     private const int KeeperAnsweredCode = 2; // The keeper has answered a promotion.
     private const int PollStartCode = 3; // A start polls its keeper again.
@@ -64,7 +64,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private readonly HashSet<int> _failedResources = [];
 
     // By resource: the process that the daemon watches directly, for a resource that has one. Created on first use.
-    private SimResourceProcess?[]? _services;
+    private SimResourceProcess?[]? _processes;
 
     public SimAgents(World world, SimNode node)
     {
@@ -152,7 +152,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var timeout = call.Timeout.Ticks + (neverEnds ? AbandonDelayTicks : 0);
         _world.Simulation.Schedule(
             hangs ? timeout : duration,
-            new ScheduledEvent(this, hangs ? TimedOutCode : Ended, _node.IncarnationCount, Number: 0, run));
+            new ScheduledEvent(this, hangs ? TimedOutCode : EndedCode, _node.IncarnationCount, Number: 0, run));
     }
 
     public void HandleEvent(in ScheduledEvent occurrence)
@@ -187,7 +187,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     public void CrashResource(int resource)
     {
         _world.Truth.OnResourceCrashed(resource, _node.Id);
-        _services?[resource]?.OnProcessExited();
+        _processes?[resource]?.OnProcessExited();
     }
 
     /// <summary>
@@ -222,7 +222,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         }
 
         _running.Clear();
-        _services = null;
+        _processes = null;
     }
 
     /// <summary>Kills the agents that have outlived the previous daemon.</summary>
@@ -237,7 +237,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         _running.Clear();
         _orphanedRuns.Clear();
         Faults.OnPowerLost();
-        _services = null;
+        _processes = null;
         _world.Truth.OnPowerLost(_node.Id);
     }
 
@@ -252,7 +252,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         agent.PreparePromotion(() => run.HasEnded, isDone =>
         {
             if (isDone) run.PreparingAgent = null;
-            var code = _world.Simulation.Now < run.Deadline ? Ended : TimedOutCode;
+            var code = _world.Simulation.Now < run.Deadline ? EndedCode : TimedOutCode;
             _world.Simulation.Schedule(
                 isDone ? 0 : RetryPauseTicks, new ScheduledEvent(this, code, _node.IncarnationCount, Number: 0, run));
         });
@@ -538,10 +538,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         _world.Simulation.Schedule(
             delay: 0, new ScheduledEvent(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
         if (!SimResourceProcess.IsNeeded(resource)) return;
-        _services ??= new SimResourceProcess?[_world.Configuration.Resources.Count];
-        var service = _services[resource.Index] ?? new SimResourceProcess(_world, _node, resource);
-        _services[resource.Index] = service;
-        service.OnAgentEnded(run.Call, reply);
+        _processes ??= new SimResourceProcess?[_world.Configuration.Resources.Count];
+        var process = _processes[resource.Index] ?? new SimResourceProcess(_world, _node, resource);
+        _processes[resource.Index] = process;
+        process.OnAgentEnded(run.Call, reply);
     }
 
     private AgentModel ModelOf(int resource) =>

@@ -159,11 +159,11 @@ internal sealed record ComparedPhase(
     /// </summary>
     private IEnumerable<(RecordedCall Pacemaker, RecordedCall Ocf)> PairFencings()
     {
-        return SelectCalls(Pacemaker)
-            .Join(SelectCalls(Ocf), fencing => fencing.Node, fencing => fencing.Node, (theirs, ours) => (theirs, ours));
+        return FencingsAsCalls(Pacemaker)
+            .Join(FencingsAsCalls(Ocf), fencing => fencing.Node, fencing => fencing.Node, (theirs, ours) => (theirs, ours));
 
         // The subject of a fencing is the node that was fenced.
-        static IEnumerable<RecordedCall> SelectCalls(Reaction stack) =>
+        static IEnumerable<RecordedCall> FencingsAsCalls(Reaction stack) =>
             stack.Fencings.DistinctBy(each => each.Subject).Select(
                 fencing => new RecordedCall(
                     fencing.Subject, Resource: "", "fence", fencing.At,

@@ -81,11 +81,11 @@ internal sealed class Dependencies
     private static bool HasPath(string from, string to, IEnumerable<(string From, string To)> edges)
     {
         List<string> reached = [from];
-        var next = edges.ToLookup(each => each.From, each => each.To);
+        var successors = edges.ToLookup(each => each.From, each => each.To);
         // The list is also the queue: it grows while the loop walks through it.
         for (var i = 0; i < reached.Count; i++)
         {
-            var newlyReached = next[reached[i]].Except(reached).ToList();
+            var newlyReached = successors[reached[i]].Except(reached).ToList();
             reached.AddRange(newlyReached);
         }
 

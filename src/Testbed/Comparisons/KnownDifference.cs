@@ -43,7 +43,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
         new("whole-group", IsWholeGroupStopped),
         new("moved-by-hand", IsSecondCopyAfterManualMove),
         new("adoption", IsRestartAfterRename),
-        new("former-definition", HasPreviousDefinition),
+        new("former-definition", IsDueToChangedDefinition),
         new("deleted-prerequisite", IsRestartForDeletedProvider),
         new("surplus-instance", IsForSurplusInstance),
         new("behind-unmanaged", IsStopAfterUnmanagedProvider),
@@ -218,7 +218,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     {
         if (diff is not { Kind: Notifications, Action: "start" or "stop" } || diff.Peer == diff.Node) return false;
         var silentStack = diff.Ocf == "" ? phase.Ocf : phase.Pacemaker;
-        return WasStopped(diff, silentStack);
+        return WasInactiveAtNotification(diff, silentStack);
     }
 
     /// <summary>Matches a <c>pre-start</c> of Ocf that names an instance which started in an earlier turn.</summary>
@@ -326,7 +326,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// parameters with which it ran. Pacemaker uses the new parameters, or none if the resource was deleted. An agent
     /// that is called without parameters cannot name its resource, so the difference's resource may be empty.
     /// </summary>
-    private static bool HasPreviousDefinition(Difference diff, ComparedPhase phase)
+    private static bool IsDueToChangedDefinition(Difference diff, ComparedPhase phase)
     {
         if (phase.ConfigAfter[diff.Resource] is not { } currentDefinition)
         {
@@ -361,7 +361,7 @@ internal sealed record KnownDifference(string Name, Func<Difference, ComparedPha
     /// Returns whether the instance that missed a notification was not running at that time, because it underwent the
     /// same action.
     /// </summary>
-    private static bool WasStopped(Difference diff, Reaction stack)
+    private static bool WasInactiveAtNotification(Difference diff, Reaction stack)
     {
         // Only one stack sent the notification, so the concatenation is its type: "pre" or "post".
         var type = diff.Pacemaker + diff.Ocf;

@@ -10,13 +10,13 @@ namespace Ocf.TestbedCli;
 internal static class KnownVariables
 {
     /// <summary>The actions of a clone's transition, in the order in which they are carried out.</summary>
-    private static readonly string[] TransitionPhases = ["demote", "stop", "start", "promote"];
+    private static readonly string[] TransitionActions = ["demote", "stop", "start", "promote"];
 
     /// <summary>
     /// The values of LIST in the variables <c>CRM_meta_notify_LIST_uname</c> and <c>CRM_meta_notify_LIST_resource</c>.
     /// </summary>
     private static readonly string[] NotificationLists =
-        [.. TransitionPhases, "active", "inactive", "promoted", "unpromoted", "master", "slave"];
+        [.. TransitionActions, "active", "inactive", "promoted", "unpromoted", "master", "slave"];
 
     public static IReadOnlyList<KnownDifference> All { get; } =
     [
@@ -71,13 +71,13 @@ internal static class KnownVariables
     /// <summary>
     /// Returns the nodes with an active instance and the nodes with a promoted one, as an agent derives them from the
     /// notification lists of a call. A transition is one batch of changes to a clone, in the order of
-    /// <see cref="TransitionPhases"/>. The lists "active" and "promoted" describe the state before it, and the list of
+    /// <see cref="TransitionActions"/>. The lists "active" and "promoted" describe the state before it, and the list of
     /// each action names the nodes on which that action runs. The result applies these up to the call's own action.
     /// </summary>
     private static (string Active, string Promoted) DeriveCloneState(RecordedCall call, ComparedPhase phase)
     {
         var action = call.Action == "notify" ? Reaction.GetMetaAttribute(call, "notify_operation") : call.Action;
-        var earlierPhases = TransitionPhases.TakeWhile(each => each != action);
+        var earlierActions = TransitionActions.TakeWhile(each => each != action);
         var activeNodes = ReadNodeList("active").Except(GetChangedNodes("stop")).Union(GetChangedNodes("start"));
         var promotedNodes =
             ReadNodeList("promoted").Except(GetChangedNodes("demote")).Union(GetChangedNodes("promote"));
@@ -88,7 +88,7 @@ internal static class KnownVariables
 
         // An action's list counts only once the transition has reached that action.
         string[] GetChangedNodes(string list) =>
-            list == action || earlierPhases.Contains(list) ? ReadNodeList(list) : [];
+            list == action || earlierActions.Contains(list) ? ReadNodeList(list) : [];
 
         string FormatNodes(IEnumerable<string> nodes) =>
             string.Join(' ', nodes.Where(IsRelevant).Order(StringComparer.Ordinal));
@@ -99,9 +99,9 @@ internal static class KnownVariables
         {
             if (node == call.Node) return true;
             if (phase.AreSeparated(node, call.Node)) return false;
-            var changesInSamePhase =
+            var runsSameAction =
                 action is "start" or "stop" && phase.Ocf.CallsOf(call.Resource, node, action).Any();
-            return !changesInSamePhase;
+            return !runsSameAction;
         }
     }
 }

@@ -107,9 +107,9 @@ internal static class CampaignText
             { Kind: not ClaimReport.Sometimes, Undecided: > 0 } => terminal.ColorFailure("open  "),
             _ => FormatSuccessMark(claim, terminal),
         };
-        var head = JudgementText.FormatPrefix(mark, claim.Kind, claim.Judgements, claim.Undecided > 0);
-        var share = JudgementText.FormatJudgedSuffix(claim.Judgements);
-        writer.WriteLine($"  {head}  {claim.Id,-20}  {claim.Text}{FormatRunCounts(claim)}{share}".TrimEnd());
+        var prefix = JudgementText.FormatPrefix(mark, claim.Kind, claim.Judgements, claim.Undecided > 0);
+        var judgedSuffix = JudgementText.FormatJudgedSuffix(claim.Judgements);
+        writer.WriteLine($"  {prefix}  {claim.Id,-20}  {claim.Text}{FormatRunCounts(claim)}{judgedSuffix}".TrimEnd());
         foreach (var line in JudgementText.ListReasons(claim.Judgements)) writer.WriteLine($"          {line}");
         foreach (var run in claim.Failures)
         {

@@ -51,7 +51,7 @@ internal static class ExploreCommand
             // A time-limited search gets more seeds than it can finish, so that the time limit ends it.
             var runCount = parsed.GetValue(runs) ?? (timeLimit is null ? DefaultRuns : MaxSeeds);
             var chosenSeeds = parsed.GetValue(seed) ?? parsed.GetValue(seeds);
-            var seedsToRun = chosenSeeds ?? CreateFirstSeeds(campaign.Search.CountSeedsFor(runCount));
+            var seedsToRun = chosenSeeds ?? CreateSeedsFromOne(campaign.Search.CountSeedsFor(runCount));
             var report = Run(campaign, scenarios, seedsToRun, timeLimit, terminal, stop);
             report = report with { IsStrict = parsed.GetValue(strict) };
             if (folder is not null)
@@ -95,7 +95,7 @@ internal static class ExploreCommand
         return new CampaignReport(seedsText, campaign.Shard, campaign.Search.ToString(), clock.Elapsed, tallies);
     }
 
-    private static SeedSet CreateFirstSeeds(int count) => new([new SeedRange(First: 1, (ulong)count)]);
+    private static SeedSet CreateSeedsFromOne(int count) => new([new SeedRange(First: 1, (ulong)count)]);
 
     public static Option<double?> CreateMinutesOption()
     {

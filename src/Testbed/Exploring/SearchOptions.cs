@@ -61,18 +61,18 @@ internal sealed record SearchOptions(
     public string? AssumedEqual => this switch
     {
         { Strategy: DepthFirst } => "the orders of inputs of different nodes",
-        { IsExhaustive: true } => "the orders of inputs of different nodes, and of timers and heartbeats",
+        { IsCoyoteDepthFirst: true } => "the orders of inputs of different nodes, and of timers and heartbeats",
         _ => null,
     };
 
     /// <summary>Whether Coyote's scheduler is depth-first. False for the strategy <c>dfs</c>.</summary>
-    private bool IsExhaustive => Scheduler == CoyoteScheduler.DepthFirst;
+    private bool IsCoyoteDepthFirst => Scheduler == CoyoteScheduler.DepthFirst;
 
     /// <summary>Whether Coyote makes a fixed number of runs for each seed, rather than trying every order.</summary>
-    private bool IsCoyoteSampling => Strategy == Coyote && !IsExhaustive;
+    private bool IsCoyoteSampling => Strategy == Coyote && !IsCoyoteDepthFirst;
 
     /// <summary>The maximum number of runs that Coyote makes for one seed.</summary>
-    private int RunsPerSeed => Iterations ?? (IsExhaustive ? Orders : DefaultIterations);
+    private int RunsPerSeed => Iterations ?? (IsCoyoteDepthFirst ? Orders : DefaultIterations);
 
     /// <summary>The arguments for the stretch of virtual time in which a depth-first search tries orders.</summary>
     private string WindowArguments =>
@@ -137,9 +137,9 @@ internal sealed record SearchOptions(
             Iterations = RunsPerSeed,
             Depth = Depth,
             // Only the depth-first scheduler is confined to a stretch of time.
-            From = IsExhaustive ? From ?? TimeSpan.Zero : TimeSpan.Zero,
-            Span = IsExhaustive ? Span : null,
-            BeginsAtFirstFault = IsExhaustive && From is null,
+            From = IsCoyoteDepthFirst ? From ?? TimeSpan.Zero : TimeSpan.Zero,
+            Span = IsCoyoteDepthFirst ? Span : null,
+            BeginsAtFirstFault = IsCoyoteDepthFirst && From is null,
         },
     };
 

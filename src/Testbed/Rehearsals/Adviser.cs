@@ -51,7 +51,7 @@ internal sealed class Adviser(
     public static readonly TimeSpan MinDowntimeGain = TimeSpan.FromSeconds(15);
 
     private readonly Remedies _remedies = new(cluster, origin);
-    private readonly FindingAttributor? _ownership = origin is null ? null : new(origin, cluster);
+    private readonly FindingAttributor? _attributor = origin is null ? null : new(origin, cluster);
 
     // These caches are keyed by Remedy.Key.
     private readonly Dictionary<string, IReadOnlyList<string>> _commands = [];
@@ -93,7 +93,7 @@ internal sealed class Adviser(
                         $"{Advice.Describe(remedy.Text, rejected: [])} With that it happens in 0 of {swarm.Runs} runs.",
                     Change = remedy.Text,
                     Fixes = remedy.Fixes,
-                    Attribution = _ownership?.Attribute(failure, remedy),
+                    Attribution = _attributor?.Attribute(failure, remedy),
                     Commands = GetCommands(remedy),
                 };
             rejected.Add(remedy.Text);
@@ -102,7 +102,7 @@ internal sealed class Adviser(
         return failure with
         {
             Remedy = Advice.Describe(change: null, rejected),
-            Attribution = _ownership?.Attribute(failure, remedy: null),
+            Attribution = _attributor?.Attribute(failure, remedy: null),
         };
     }
 
@@ -129,7 +129,7 @@ internal sealed class Adviser(
     /// </summary>
     private Advice CreateAdvice(RehearsalRow before, RehearsalRow? after, Remedy? remedy, IEnumerable<string> rejected)
     {
-        var attribution = _ownership?.Attribute(before, remedy);
+        var attribution = _attributor?.Attribute(before, remedy);
         return new Advice(before, after, remedy?.Text, [.. rejected])
         {
             Whose = attribution,

@@ -160,11 +160,11 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     {
         var member = row.Fault.TargetsIn(row.Service).First();
         var primitive = origin.PrimitiveOf(member.Id) ?? new XElement("primitive");
-        var stop = _files.GetOperations(primitive).Where(each => GetAttribute(each, "name") == "stop");
+        var stopOperations = _files.GetOperations(primitive).Where(each => GetAttribute(each, "name") == "stop");
         // The fault "stop" makes the member's stop fail, "death" kills it, and "route" cuts its node off from clients.
         return (row.Fault.Name, member) switch
         {
-            ("stop", _) when stop.Any(each => GetAttribute(each, "on-fail") == "ignore") =>
+            ("stop", _) when stopOperations.Any(each => GetAttribute(each, "on-fail") == "ignore") =>
                 OnlyOcf($"Pacemaker ignores the failed stop of {IdOf(primitive)}, at the risk of a second copy"),
             ("stop", { OnFail.Stop: OnFail.Block }) => BothUnlessChanged("Pacemaker obeys on-fail=block too"),
             ("stop", _) when !_configuration.Properties.FencingEnabled =>
@@ -237,12 +237,12 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
     /// </summary>
     private Attribution? UndecidedIfFencingDiffers()
     {
-        var devices = _files.FenceDevices
+        var enabledDevices = _files.FenceDevices
             .Where(each => _files.FindMetaValue(each, "target-role") is not ("Stopped" or "stopped")).ToList();
-        if (devices.Find(each => FindImported(each) is null) is { } missing)
+        if (enabledDevices.Find(each => FindImported(each) is null) is { } missing)
             return Undecided($"Pacemaker also has the fence device {IdOf(missing)}, which the import has left out");
         var remark = origin.FindRemark(ImportImpact.Fencing, each =>
-            each.Name == "fencing-level" || (devices.Contains(each) && FindImported(each) is { IsWatchdog: false }));
+            each.Name == "fencing-level" || (enabledDevices.Contains(each) && FindImported(each) is { IsWatchdog: false }));
         return UndecidedIfChanged(remark);
 
         FencingDevice? FindImported(XElement device) =>

@@ -65,7 +65,7 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
             HasQuorum = true,
             Tickets = [.. input.TicketConstraints.Select(
                 each => new TicketState(each.Ticket, Granted: true, Standby: false)).Distinct()],
-            Nodes = [.. input.Nodes.Select(node => node with { Attributes = [StateOf(node), .. node.Attributes] })],
+            Nodes = [.. input.Nodes.Select(node => node with { Attributes = [CreateAttributeOverrides(node), .. node.Attributes] })],
             Status =
             [
                 .. input.Nodes.Where(node => node.Kind != NodeKind.Remote).Select(node =>
@@ -85,7 +85,7 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
         };
 
         // An attribute set with the highest priority, so that it overrides the node's own attributes.
-        AttributeBlock StateOf(NodeDefinition node) => new(
+        AttributeBlock CreateAttributeOverrides(NodeDefinition node) => new(
             Id: "", Resources.Score.Infinity, Rule: null,
             [new("standby", activeNodeNames.Contains(node.Name) ? "off" : "on"), .. AttributesOf(node)]);
 

@@ -36,15 +36,15 @@ internal sealed class RehearsalCell(
         service.Victims.Max(each => service.MonitorIntervalOf(each) * each.Watch.Failures));
 
     /// <summary>How long nothing must change for the run to end, while all services are up.</summary>
-    private TimeSpan Hold => cluster.HoldTime + fault.Latency + DetectionTime;
+    private TimeSpan QuietTimeWhileUp => cluster.HoldTime + fault.Latency + DetectionTime;
 
     /// <summary>How long nothing must change for the run to end, while a service is down.</summary>
-    private TimeSpan Timeout =>
+    private TimeSpan QuietTimeWhileDown =>
         cluster.Timeout + fault.Latency + DetectionTime
             + LongestWaitAfterDeath(service => service.Victims.First().FailureTimeout);
 
     /// <summary>A generous limit of the simulated time, meant to stop a cluster that never settles.</summary>
-    private TimeSpan RunLimit => 4 * cluster.SettleTime + FaultWindowLength + 3 * Timeout;
+    private TimeSpan RunLimit => 4 * cluster.SettleTime + FaultWindowLength + 3 * QuietTimeWhileDown;
 
     /// <summary>False only if the cluster both ignores the loss of quorum and has no fencing.</summary>
     private bool NeedsQuorum =>
@@ -57,7 +57,7 @@ internal sealed class RehearsalCell(
         // In a pair without wait-for-all, a fenced node has quorum after its boot and may fence its peer in turn. The
         // next round of that loop may come long after the service is back, so the service must stay up for longer.
         var mayLoopFencing = cluster.Cluster.Quorum is { TwoNode: true, Waits: false };
-        var hold = mayLoopFencing ? Timeout : Hold;
+        var hold = mayLoopFencing ? QuietTimeWhileDown : QuietTimeWhileUp;
         var name = $"{service.Id}-{fault.Name}";
         var title = fault.Title[..Math.Min(fault.Title.Length, MaxTitleLength)];
         var from = TimeText.Write(cluster.SettleTime);
@@ -90,7 +90,7 @@ internal sealed class RehearsalCell(
                 - id: back
                   that: "{service.UpCondition}"
                   after: fault
-                  within: {TimeText.Write(Timeout + cluster.SettleTime)}
+                  within: {TimeText.Write(QuietTimeWhileDown + cluster.SettleTime)}
                   hold: {TimeText.Write(hold)}
             {DowntimeLimit.Write(limit)}
             """;
@@ -115,7 +115,7 @@ internal sealed class RehearsalCell(
         var run = ScenarioRunner.Run(scenario, seed, options);
         if (run.Bug != "") throw new InvariantViolation($"{fault.Title}, seed {seed}: {run.Bug}");
         var faultTime = run.Deeds.FirstOrDefault(action => action.Step.Id == "fault")?.At ?? TimeSpan.Zero;
-        var broken = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
+        var violations = run.Promises.Where(each => each.Verdict == Verdict.Failed).ToList();
         // The nodes that could take a service over. These two faults put the node in standby, so it does not count.
         var remaining = fault.Name is "stop" or "standby" ? observer.Reachable - node : observer.Reachable;
         var wasFenced = run.Fencing.Any(entry => entry.Kind == FencingKind.Asked);
@@ -134,8 +134,8 @@ internal sealed class RehearsalCell(
         Outage MeasureOutage(RehearsedService service)
         {
             var spans = observer.OutagesSince(service, faultTime);
-            var end = spans.Length == 0 ? 0 : spans[^1].Until;
-            var isStillDown = end == run.VirtualTime.Ticks;
+            var lastOutageEnd = spans.Length == 0 ? 0 : spans[^1].Until;
+            var isStillDown = lastOutageEnd == run.VirtualTime.Ticks;
             // The run never settled, and the service went down at least three times.
             var keepsFailing = run.VirtualTime >= scenario.Limit && spans.Length > 2;
             return new Outage(this, service, seed, observer.NodesBefore(service, faultTime), faultTime, spans)
@@ -143,8 +143,8 @@ internal sealed class RehearsalCell(
                 Cause = keepsFailing ? OutageCause.Recurs : CauseOf(service, isStillDown),
                 Remaining = remaining,
                 Obstacle = isStillDown ? ObstacleOf(service, run.Standstills[^1]) : null,
-                BrokenInRun = broken.FirstOrDefault(),
-                Broken = broken.Find(each => offenders.IsBlamed(service, each.Promise)),
+                BrokenInRun = violations.FirstOrDefault(),
+                Broken = violations.Find(each => offenders.IsBlamed(service, each.Promise)),
                 WasFenced = wasFenced,
                 AwaitedBoot = bootEnds.Exists(boot => spans.Any(span => span.From < boot && boot < span.Until)),
             };
@@ -176,7 +176,7 @@ internal sealed class RehearsalCell(
         ?? service.Addresses.Select(address => end.FindWaitReason(address.Id)).FirstOrDefault(each => each is not null);
 
     private RunOptions OptionsOf(RunObserver observer) =>
-        observer.CreateRunOptions(cluster.SettleTime + FaultWindowLength, Hold, Timeout);
+        observer.CreateRunOptions(cluster.SettleTime + FaultWindowLength, QuietTimeWhileUp, QuietTimeWhileDown);
 
     /// <summary>
     /// Returns the longest of the services' waits, ignoring any above <see cref="LongestWait"/>. Zero unless the fault

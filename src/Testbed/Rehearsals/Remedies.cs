@@ -83,17 +83,17 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
             // No delay is tried, because it favours one node, which may be the unplugged one.
             { Cause: OutageCause.LostRace or OutageCause.NoQuorum or OutageCause.NoNode }
                 when fault.Name == "network" =>
-                [.. QuorumRemedies(), .. CombinePairs(QuorumRemedies(), FallbackRemedies(breaksDevice: false))],
+                [.. QuorumRemedies(), .. CombinePairs(QuorumRemedies(), FallbackFencingRemedies(breaksDevice: false))],
             { Cause: OutageCause.NoQuorum } =>
                 [.. ProposeDelay(), .. QuorumRemedies(),
-                    .. CombinePairs(QuorumRemedies(), FallbackRemedies(breaksDevice))],
-            { Cause: OutageCause.Unfenced } => FallbackRemedies(breaksDevice),
+                    .. CombinePairs(QuorumRemedies(), FallbackFencingRemedies(breaksDevice))],
+            { Cause: OutageCause.Unfenced } => FallbackFencingRemedies(breaksDevice),
             { Cause: OutageCause.NoNode or OutageCause.Recurs } =>
-                [.. ProposeDelay(), .. ProposeHeadStart(), .. QuorumRemedies()],
+                [.. ProposeDelay(), .. ProposePowerSwitchDelay(), .. QuorumRemedies()],
             _ when fault.IsDeath => [.. RecoveryRemedies(services), .. ProposeShorterMonitors(services)],
             _ when fault.Name == "stop" => ForFailedStop(services),
             _ when services.Exists(each => each.UsesDlm) =>
-                [.. FencingRemedies(), .. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
+                [.. EnableFencingRemedies(), .. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
             _ => [.. ProposeMoreNodes(services), .. ProposeTicketArbiters()],
         };
     }
@@ -102,7 +102,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// <param name="service">The service that stays down after random faults; null if they were unsafe.</param>
     public IEnumerable<Remedy> ForRandomFaults(RehearsedService? service) =>
         service is null ? SafetyRemedies() : [.. RecoveryRemedies(service.Dependencies),
-            .. FallbackRemedies(breaksDevice: false), .. QuorumRemedies()];
+            .. FallbackFencingRemedies(breaksDevice: false), .. QuorumRemedies()];
 
     /// <summary>
     /// Returns the remedies for services that the constraints allow on none of the remaining nodes. Allowing more nodes
@@ -111,19 +111,19 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     private IEnumerable<Remedy> ForConfinedServices(IReadOnlyList<RehearsedService> services, bool breaksDevice)
     {
         IEnumerable<Remedy> takeover = _cluster.Properties.FencingEnabled
-            ? [.. FallbackRemedies(breaksDevice), .. QuorumRemedies()]
-            : FencingRemedies();
+            ? [.. FallbackFencingRemedies(breaksDevice), .. QuorumRemedies()]
+            : EnableFencingRemedies();
         return [.. ProposeMoreNodes(services), .. CombinePairs(ProposeMoreNodes(services), takeover)];
     }
 
     private IEnumerable<Remedy> ForFailedStop(IReadOnlyList<RehearsedService> services) =>
     [
-        .. FencingRemedies(),
+        .. EnableFencingRemedies(),
         .. ProposeFenceOnStop(services),
-        .. CombinePairs(FencingRemedies(), ProposeFenceOnStop(services)),
+        .. CombinePairs(EnableFencingRemedies(), ProposeFenceOnStop(services)),
         .. ProposeMoreNodes(services),
         .. QuorumRemedies(),
-        .. FallbackRemedies(breaksDevice: false),
+        .. FallbackFencingRemedies(breaksDevice: false),
     ];
 
     /// <summary>
@@ -193,17 +193,17 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// </summary>
     private IEnumerable<Remedy> SafeQuorumRemedies()
     {
-        if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return FencingRemedies();
+        if (_cluster.Quorum is not { TwoNode: true, Waits: false }) return EnableFencingRemedies();
         var wait = new Remedy(
             "write 'wait-for-all: true' under 'quorum'", [new Fix.WaitForAll()],
             cluster => cluster with { Quorum = cluster.Quorum with { WaitForAll = true } });
         return _cluster.Properties.FencingEnabled
             ? [wait, .. CombinePairs([wait], ProposeDelay()), .. QuorumRemedies()]
-            : [.. FencingRemedies(), .. CombinePairs(FencingRemedies(), [wait])];
+            : [.. EnableFencingRemedies(), .. CombinePairs(EnableFencingRemedies(), [wait])];
     }
 
     /// <summary>Proposes ways to turn fencing on; none if it is on already.</summary>
-    private IEnumerable<Remedy> FencingRemedies()
+    private IEnumerable<Remedy> EnableFencingRemedies()
     {
         if (_cluster.Properties.FencingEnabled) return [];
         var enableFencing = new Remedy(
@@ -230,7 +230,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     }
 
     /// <summary>Proposes a further fencing level: a power switch, or the nodes' watchdogs.</summary>
-    private IEnumerable<Remedy> FallbackRemedies(bool breaksDevice)
+    private IEnumerable<Remedy> FallbackFencingRemedies(bool breaksDevice)
     {
         if (!breaksDevice && CanAddPowerSwitch) yield return PowerSwitchRemedy();
         if (HasWatchdog) yield break;
@@ -291,7 +291,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// <summary>
     /// Proposes a delay that makes one node of a pair wait until the other has had time to switch it off.
     /// </summary>
-    private IEnumerable<Remedy> ProposeHeadStart()
+    private IEnumerable<Remedy> ProposePowerSwitchDelay()
     {
         if (!IsPair || HasWatchdog) yield break;
         var devices = _cluster.LevelsOf(_cluster.MemberNodes.Lowest).SelectMany(level => level.Devices);
@@ -341,10 +341,10 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     /// </summary>
     private IEnumerable<Remedy> ProposeShorterTimeouts(IReadOnlyList<RehearsalRow> rows)
     {
-        var longest = rows.Max(row => row.WorstDowntime);
+        var worstDowntime = rows.Max(row => row.WorstDowntime);
         // The devices before the last level. One whose timeout exceeds the downtime cannot have been waited out.
         var earlyDevices = _cluster.AllNodes.Select(_cluster.LevelsOf).SelectMany(levels => levels.SkipLast(1))
-            .SelectMany(level => level.Devices).Where(each => !each.IsWatchdog && each.Timeout <= longest)
+            .SelectMany(level => level.Devices).Where(each => !each.IsWatchdog && each.Timeout <= worstDowntime)
             .DistinctBy(each => each.Id).ToList();
         if (earlyDevices.Count == 0 || !rows.Any(row => row.WorstOutage is { WasFenced: true })) yield break;
         // A kdump device gets 30 s. Any other gets 2.5 times its power-off time, rounded up to a multiple of 10 s.
@@ -434,7 +434,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
     {
         const string Proviso = "if the other nodes can run it";
         var bans = new Bans(rehearsed.Cluster);
-        var needs = services.SelectMany(each => each.Dependencies).Distinct().ToList();
+        var neededServices = services.SelectMany(each => each.Dependencies).Distinct().ToList();
         Remedy[] all =
         [
             .. ProposeAllowing(ids => $"remove the ban that a move of {ids} has left behind",
@@ -451,7 +451,7 @@ internal sealed class Remedies(RehearsedCluster rehearsed, PacemakerOrigin? orig
         IEnumerable<Remedy> ProposeAllowing(
             Func<string, string> text, Func<RehearsedService, NodeSet> nodes, bool removesBan)
         {
-            var affected = needs.FindAll(each => !nodes(each).IsEmpty);
+            var affected = neededServices.FindAll(each => !nodes(each).IsEmpty);
             if (affected.Count == 0) yield break;
             var description = text(Rehearsal.FormatList(affected.Select(each => each.Id)));
             var fixes = affected.ConvertAll<Fix>(service =>

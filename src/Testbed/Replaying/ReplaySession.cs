@@ -8,7 +8,7 @@ namespace Ocf.TestbedCli;
 /// <summary>
 /// The interactive loop of a replay. It reads one command per line, from a person or a script, until the input ends.
 /// </summary>
-internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, ReplayText text, Terminal terminal)
+internal sealed class ReplaySession(TimeMachine timeMachine, Scenario scenario, ReplayText text, Terminal terminal)
 {
     private static readonly (string Usage, string Meaning)[] Commands =
     [
@@ -69,7 +69,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
             case "fork":
                 if (!ulong.TryParse(argument, NumberStyles.None, CultureInfo.InvariantCulture, out var seed))
                     return "fork needs a seed, such as: fork 7";
-                machine.Fork(seed);
+                timeMachine.Fork(seed);
                 text.ShowPosition();
                 return null;
             default:
@@ -80,7 +80,7 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
     /// <summary>Executes a command that moves through the run. Returns an error message, or null on success.</summary>
     private string? Navigate(string command, string? argument)
     {
-        var before = machine.Look();
+        var before = timeMachine.Look();
         // The argument as a number: a count for "step" and "back", or an event's number for "event".
         var count = 1L;
         var isValidCount = argument is null
@@ -90,25 +90,25 @@ internal sealed class ReplaySession(TimeMachine machine, Scenario scenario, Repl
             case "step" or "back" or "event" when !isValidCount:
                 return $"'{argument}' is not a number of events";
             case "step":
-                machine.GoTo(machine.Event + count);
+                timeMachine.GoTo(timeMachine.Event + count);
                 break;
             case "back":
-                machine.GoTo(Math.Max(0, machine.Event - count));
+                timeMachine.GoTo(Math.Max(0, timeMachine.Event - count));
                 break;
             case "event" when argument is null:
                 return "event needs a number, such as: event 3912";
             case "event":
-                machine.GoTo(count);
+                timeMachine.GoTo(count);
                 break;
             case "at":
                 if (TimeText.Read(argument ?? "", out var time) is { } error) return error;
-                machine.GoTo(time);
+                timeMachine.GoTo(time);
                 break;
             case "end":
-                machine.GoTo(long.MaxValue);
+                timeMachine.GoTo(long.MaxValue);
                 break;
             case "next":
-                machine.GoToNext(
+                timeMachine.GoToNext(
                     change => argument is null || change.What.Kind == argument || IsOnNode(change, argument));
                 break;
             default:

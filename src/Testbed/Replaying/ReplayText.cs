@@ -9,7 +9,7 @@ namespace Ocf.TestbedCli;
 /// Prints the position, the node states and the causal chain in a replay. An event is one step of the simulator, and a
 /// key event is a change that matters to a reader, such as a new view.
 /// </summary>
-internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Terminal terminal)
+internal sealed class ReplayText(TimeMachine timeMachine, Scenario scenario, Terminal terminal)
 {
     private const int MaxCausesShown = 20;
 
@@ -18,21 +18,21 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
     /// <summary>Prints the event that has just happened, and the key events that it produced.</summary>
     public void ShowPosition()
     {
-        var events = machine.Recording.Events;
+        var events = timeMachine.Recording.Events;
         // The recording ends at the current event, unless the run is longer than a recording may be.
         if (events.Count == 0) _output.WriteLine("before the first event");
-        else if (machine.Event > events.Count) _output.WriteLine($"event {HumanFormat.Number(machine.Event)}");
+        else if (timeMachine.Event > events.Count) _output.WriteLine($"event {HumanFormat.Number(timeMachine.Event)}");
         else _output.WriteLine(Describe(events[^1]));
-        foreach (var change in machine.Story.Where(change => change.Number == machine.Event)) ShowKeyEvent(change);
-        if (machine.Bug != "")
-            _output.WriteLine(terminal.ColorFailure($"  the run ends with a bug of Ocf: {machine.Bug}"));
-        else if (machine.IsOver) _output.WriteLine("  the run is over");
+        foreach (var change in timeMachine.Story.Where(change => change.Number == timeMachine.Event)) ShowKeyEvent(change);
+        if (timeMachine.Bug != "")
+            _output.WriteLine(terminal.ColorFailure($"  the run ends with a bug of Ocf: {timeMachine.Bug}"));
+        else if (timeMachine.IsOver) _output.WriteLine("  the run is over");
     }
 
     /// <param name="node">The name of the node to show; null for all nodes.</param>
     public void ShowState(string? node)
     {
-        foreach (var nodeState in machine.Look().Nodes)
+        foreach (var nodeState in timeMachine.Look().Nodes)
         {
             if (node is not null && nodeState.Name != node) continue;
             _output.WriteLine(nodeState.Name);
@@ -44,7 +44,7 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
 
     public void ShowChanges(Moment before)
     {
-        foreach (var change in before.ChangesTo(machine.Look()))
+        foreach (var change in before.ChangesTo(timeMachine.Look()))
             _output.WriteLine(
                 $"  {change.Node} {change.Section} {change.Name}: "
                 + $"{change.Before ?? "(none)"} -> {change.After ?? "(none)"}");
@@ -58,7 +58,7 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
         RecordedEvent? lastShown = null;
         var repeats = 0;
         var lines = 0;
-        foreach (var recorded in machine.Recording.CausesOf(machine.Event))
+        foreach (var recorded in timeMachine.Recording.CausesOf(timeMachine.Event))
         {
             if (lastShown is { } last && AreAlike(last, recorded))
             {
@@ -101,7 +101,7 @@ internal sealed class ReplayText(TimeMachine machine, Scenario scenario, Termina
         var subject = recorded.Node is { } node ? scenario.Cluster.NameOf(node) : "";
         var contentName = EventWords.NameOf(recorded.Content);
         // A negative index means that the event is not addressed to a component.
-        var component = recorded.Component < 0 ? "" : machine.Recording.Roles[recorded.Component];
+        var component = recorded.Component < 0 ? "" : timeMachine.Recording.Roles[recorded.Component];
         return recorded.Kind switch
         {
             RecordedKind.Message => $"{prefix}: {subject} receives {contentName} from {NameOf(recorded.From)}",

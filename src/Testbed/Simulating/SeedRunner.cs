@@ -21,8 +21,8 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
         var metrics = new MetricTable(scenario.Testbed);
         var groups = new FailureGroups();
         // The progress callback reads this count from any thread.
-        var failed = 0L;
-        ulong? firstFailed = null;
+        var failedRuns = 0L;
+        ulong? firstFailedSeed = null;
         var sweep = SeedSweep.Run(
             scenario,
             seeds.All(),
@@ -31,20 +31,20 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
             run =>
             {
                 builder.Add(SimulatedRun.ToOutcome(scenario, run));
-                if (run.Verdict == Verdict.Failed) firstFailed ??= run.Seed;
+                if (run.Verdict == Verdict.Failed) firstFailedSeed ??= run.Seed;
                 if (CollectsMetrics || KeepsGoing) metrics.Add(run.Seed, run.Metrics);
                 groups.Add(run);
                 // Show a failure at once, unless the scenario is not expected to pass.
                 if (scenario.Outcome != Outcome.Pass) return;
                 if (FailureGroups.Headline(run) is not { } line) return;
-                Interlocked.Increment(ref failed);
+                Interlocked.Increment(ref failedRuns);
                 progress.NoteFailure($"{scenario.Name}, {line}");
             },
-            () => progress.Advance($"{scenario.Name}, {HumanFormat.Number(Interlocked.Read(ref failed))} failed"),
+            () => progress.Advance($"{scenario.Name}, {HumanFormat.Number(Interlocked.Read(ref failedRuns))} failed"),
             stop);
         var difference = sweep.First is { } first ? CheckDeterminism(scenario, first) : "";
         var report = builder.Finish(clock.Elapsed, sweep.Limits, difference);
-        var shownSeed = ChooseShownSeed(sweep, firstFailed);
+        var shownSeed = ChooseShownSeed(sweep, firstFailedSeed);
         // The builder has kept the timeline of only one run. If another seed is to be shown, that seed is run again.
         report = report with
         {
@@ -64,9 +64,9 @@ internal sealed record SeedRunner(int Jobs, bool CollectsMetrics, bool KeepsGoin
     /// Chooses the seed of the run that best shows what is wrong. Prefers a bug in Ocf, then a failed claim, then the
     /// worst run of a failed limit, then any other run that did not hold, and finally the first run.
     /// </summary>
-    private static ulong ChooseShownSeed(SweepResult sweep, ulong? firstFailed) =>
+    private static ulong ChooseShownSeed(SweepResult sweep, ulong? firstFailedSeed) =>
         sweep.Bug?.Seed
-        ?? firstFailed
+        ?? firstFailedSeed
         ?? sweep.Limits.FirstOrDefault(limit => limit.Verdict == Verdict.Failed)?.WorstSeed
         ?? (sweep.Failures.FirstOrDefault() ?? sweep.First)?.Seed
         ?? 0;

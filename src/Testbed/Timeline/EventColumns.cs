@@ -80,14 +80,14 @@ internal sealed class EventColumns
         WriteColumn(json, "n", DeltaEncode(recorded => recorded.Number));
         WriteColumn(json, "t", DeltaEncode(recorded => recorded.Time));
         WriteColumn(json, "c", _keptIndexes.Select(DistanceToCause));
-        WriteColumn(json, "s", _keptIndexes.Select(at => FlightTicks(EventAt(at))));
-        WriteColumn(json, "y", _keptIndexes.Select(at => (long)_types.GetOrAdd(TypeOf(EventAt(at)))));
-        WriteColumn(json, "a", _keptIndexes.Select(at => EncodeNode(EventAt(at).Node)));
-        WriteColumn(json, "f", _keptIndexes.Select(at => EncodeNode(EventAt(at).From)));
-        WriteColumn(json, "o", _keptIndexes.Select(at => EventAt(at).Component + 1L));
-        WriteColumn(json, "p", _keptIndexes.Select(at => (long)PayloadOf(EventAt(at).Content)));
-        WriteColumn(json, "w", _keptIndexes.Select(at => (long)HandlersOf(at)));
-        WriteColumn(json, "u", _keptIndexes.Where(IsUnhandledMessage).Select(at => (long)_positions[at + 1]));
+        WriteColumn(json, "s", _keptIndexes.Select(eventIndex => FlightTicks(EventAt(eventIndex))));
+        WriteColumn(json, "y", _keptIndexes.Select(eventIndex => (long)_types.GetOrAdd(TypeOf(EventAt(eventIndex)))));
+        WriteColumn(json, "a", _keptIndexes.Select(eventIndex => EncodeNode(EventAt(eventIndex).Node)));
+        WriteColumn(json, "f", _keptIndexes.Select(eventIndex => EncodeNode(EventAt(eventIndex).From)));
+        WriteColumn(json, "o", _keptIndexes.Select(eventIndex => EventAt(eventIndex).Component + 1L));
+        WriteColumn(json, "p", _keptIndexes.Select(eventIndex => (long)PayloadOf(EventAt(eventIndex).Content)));
+        WriteColumn(json, "w", _keptIndexes.Select(eventIndex => (long)HandlersOf(eventIndex)));
+        WriteColumn(json, "u", _keptIndexes.Where(IsUnhandledMessage).Select(eventIndex => (long)_positions[eventIndex + 1]));
         WriteLost(json);
         _types.Write(json, "types");
         _payloads.Write(json, "payloads");
@@ -102,9 +102,9 @@ internal sealed class EventColumns
     private void SelectEvents(int toSkip)
     {
         var heartbeats = 0;
-        for (var at = 0; at < _run.Recording.Events.Count; at++)
+        for (var eventIndex = 0; eventIndex < _run.Recording.Events.Count; eventIndex++)
         {
-            var isHeartbeat = KeepEvery > 1 && IsHeartbeat(EventAt(at).Content);
+            var isHeartbeat = KeepEvery > 1 && IsHeartbeat(EventAt(eventIndex).Content);
             bool isOmitted;
             if (isHeartbeat)
             {
@@ -120,13 +120,13 @@ internal sealed class EventColumns
             if (isOmitted)
             {
                 // Attribute the effects of the omitted event to its cause.
-                _positions[at + 1] = _positions[EventAt(at).Cause];
-                if (!isHeartbeat) OmittedBefore = EventAt(at).Time;
+                _positions[eventIndex + 1] = _positions[EventAt(eventIndex).Cause];
+                if (!isHeartbeat) OmittedBefore = EventAt(eventIndex).Time;
                 continue;
             }
 
-            _keptIndexes.Add(at);
-            _positions[at + 1] = _keptIndexes.Count;
+            _keptIndexes.Add(eventIndex);
+            _positions[eventIndex + 1] = _keptIndexes.Count;
         }
     }
 
@@ -150,18 +150,18 @@ internal sealed class EventColumns
         json.WriteEndObject();
     }
 
-    private RecordedEvent EventAt(int at) => _run.Recording.Events[at];
+    private RecordedEvent EventAt(int eventIndex) => _run.Recording.Events[eventIndex];
 
     /// <summary>Returns how many positions before an event its cause is on the page, or 0 if it has none.</summary>
-    private long DistanceToCause(int at, int index)
+    private long DistanceToCause(int eventIndex, int indexOnPage)
     {
-        var causePosition = _positions[EventAt(at).Cause];
-        return causePosition > 0 ? index + 1L - causePosition : 0;
+        var causePosition = _positions[EventAt(eventIndex).Cause];
+        return causePosition > 0 ? indexOnPage + 1L - causePosition : 0;
     }
 
     private IEnumerable<long> DeltaEncode(Func<RecordedEvent, long> valueOf) =>
-        _keptIndexes.Select((at, index) =>
-            valueOf(EventAt(at)) - (index == 0 ? 0 : valueOf(EventAt(_keptIndexes[index - 1]))));
+        _keptIndexes.Select((eventIndex, indexOnPage) =>
+            valueOf(EventAt(eventIndex)) - (indexOnPage == 0 ? 0 : valueOf(EventAt(_keptIndexes[indexOnPage - 1]))));
 
     /// <summary>Returns how long a message took since its cause, the event that sent it; 0 for other events.</summary>
     private long FlightTicks(RecordedEvent recorded)
@@ -172,16 +172,16 @@ internal sealed class EventColumns
 
     private static bool IsHeartbeat(Event? content) => PageWords.GetCategory(content) == PageWords.Heartbeat;
 
-    private bool IsUnhandledMessage(int at) => EventAt(at).Kind == RecordedKind.Message && _firstStep[at + 1] == 0;
+    private bool IsUnhandledMessage(int eventIndex) => EventAt(eventIndex).Kind == RecordedKind.Message && _firstStep[eventIndex + 1] == 0;
 
     /// <summary>
     /// Describes which components handled the event, and what each received. Returns the text's index plus one, or 0
     /// for none.
     /// </summary>
-    private int HandlersOf(int at)
+    private int HandlersOf(int eventIndex)
     {
-        var eventNumber = at + 1;
-        if (_firstStep[eventNumber] == 0 || IsHeartbeat(EventAt(at).Content)) return 0;
+        var eventNumber = eventIndex + 1;
+        if (_firstStep[eventNumber] == 0 || IsHeartbeat(EventAt(eventIndex).Content)) return 0;
         var steps = _run.Recording.Steps;
         var text = new StringBuilder();
         for (var i = _firstStep[eventNumber] - 1; i < steps.Count && steps[i].Number == eventNumber; i++)

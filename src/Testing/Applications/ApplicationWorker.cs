@@ -30,7 +30,7 @@ internal static class ApplicationWorker
     private static int Main(string[] arguments)
     {
         if (arguments
-            is not [var assembly, var typeName, var command, var inputFile, var failureFolder, .. var reportFile])
+            is not [var assembly, var typeName, var command, var inputFile, var failureFolder, .. var optionalArguments])
         {
             Console.Error.WriteLine("usage: Ocf.Testing.dll ASSEMBLY TYPE run|replay|explore=N FILE FOLDER [REPORT]");
             return UsageExitCode;
@@ -40,7 +40,7 @@ internal static class ApplicationWorker
         using var pool = new SerialPool();
         var application = new ApplicationSlice(() => CreateApplication(type), pool);
         var report = TryRun(application, pool, command, inputFile, failureFolder);
-        if (reportFile is [var path]) File.WriteAllText(path, JsonSerializer.Serialize(report));
+        if (optionalArguments is [var path]) File.WriteAllText(path, JsonSerializer.Serialize(report));
         else Console.WriteLine(report.Failure ?? "held");
         // The application may have started a thread that would keep the process alive.
         Environment.Exit(report.Failure is null ? 0 : 1);

@@ -74,8 +74,8 @@ internal static class RevertedFixes
             "isOutdated && !ON ?",
             "A standby that was away keeps its promotion score.") { Breaks = ["S14"], Needs = HasDatabase },
         new("a-stopped-follower-moves-the-primary", "manager", Wishes,
-            "nodes |= situation.HomesOf(primary);",
-            "if (!situation.HomesOf(primary).IsEmpty && !ON) nodes |= situation.HomesOf(primary);",
+            "primaryNodes |= situation.HomesOf(primary);",
+            "if (!situation.HomesOf(primary).IsEmpty && !ON) primaryNodes |= situation.HomesOf(primary);",
             "The node that was planned for a stopped address attracts the promoted role.")
             { Breaks = ["L5"], Needs = run => HasFollower(run) && Injects(run, ResourceFaultKind.Die) },
         new("a-waiting-promotion-outlives-its-view", "instantiation", "Resources/Instantiation/AgentCalls.cs",

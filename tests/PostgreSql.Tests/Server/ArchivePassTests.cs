@@ -86,9 +86,9 @@ public sealed class ArchivePassTests : IDisposable
         _queue.Inherit([Name(2)]);
         Run(ArchivedRange.Parse($"{Name(1)} 00000002.history {Name(2)}"));
         using var archive = new WalArchive(_paths);
-        Assert.Contains($"has refused {_queue.RefusedFolder}/{Name(2)}", archive.Fault);
+        Assert.Contains($"has refused {_queue.RefusedFolder}/{Name(2)}", archive.Warning);
         File.Delete($"{_queue.RefusedFolder}/{Name(2)}");
-        Assert.Null(archive.Fault);
+        Assert.Null(archive.Warning);
     }
 
     [Fact]

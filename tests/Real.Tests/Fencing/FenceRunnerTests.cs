@@ -124,13 +124,13 @@ public sealed class FenceRunnerTests : IDisposable
         var agent = _folder.Script("fence_test", Described($"<actions>{actions}</actions>"));
         var (assumed, none) = (ClusterOf(Device(agent, [])), ClusterOf(Device("fence_absent", [])));
         using var runner = new FenceRunner(default, assumed, _children, (_, _) => { });
-        var scoped = await runner.ScopeAsync(assumed, none);
+        var scoped = await runner.ApplyDeviceScopesAsync(assumed, none);
         Assert.Equal(unfences, scoped.Fencing[0].LeavesPower);
         // Nodes must not differ by what is installed, and a running node keeps its scope.
         Assert.Equal(SettingList.Of(assumed).All, SettingList.Of(scoped).All);
-        Assert.False((await runner.ScopeAsync(assumed, assumed)).Fencing[0].LeavesPower);
+        Assert.False((await runner.ApplyDeviceScopesAsync(assumed, assumed)).Fencing[0].LeavesPower);
         var overruled = ClusterOf(assumed.Fencing[0] with { ScopeSource = ScopeOrigin.ExplicitPower });
-        Assert.False((await runner.ScopeAsync(overruled, scoped)).Fencing[0].LeavesPower);
+        Assert.False((await runner.ApplyDeviceScopesAsync(overruled, scoped)).Fencing[0].LeavesPower);
         Assert.Equal(unfences, (await AskAgent(PowerAction.Off, agent)).Reason.Contains("restart Ocf here"));
     }
 
@@ -143,9 +143,9 @@ public sealed class FenceRunnerTests : IDisposable
             "fence_test", $"[ -e {works} ] || exit 1\n" + Described($"<actions>{actions}</actions>"));
         var (assumed, memory) = (ClusterOf(Device(agent, [])), new UnfencingAgents(_folder.At("")));
         using var runner = new FenceRunner(default, assumed, _children, (_, _) => { });
-        Assert.False((await runner.ScopeAsync(assumed, null, memory.Read())).Fencing[0].LeavesPower);
-        Assert.Null(memory.Save(await runner.ScopeAsync(assumed, null, agent)));
-        Assert.True((await runner.ScopeAsync(assumed, null, memory.Read())).Fencing[0].LeavesPower);
+        Assert.False((await runner.ApplyDeviceScopesAsync(assumed, null, memory.Read())).Fencing[0].LeavesPower);
+        Assert.Null(memory.Save(await runner.ApplyDeviceScopesAsync(assumed, null, agent)));
+        Assert.True((await runner.ApplyDeviceScopesAsync(assumed, null, memory.Read())).Fencing[0].LeavesPower);
         Assert.Null(await runner.FindMisclassifiedDeviceAsync());
         File.WriteAllText(works, "");
         Assert.Equal(assumed.Fencing[0], await runner.FindMisclassifiedDeviceAsync());
@@ -156,9 +156,9 @@ public sealed class FenceRunnerTests : IDisposable
     {
         var assumed = ClusterOf(Device(_folder.At("fence_absent"), []));
         using var runner = new FenceRunner(default, assumed, _children, (_, _) => { });
-        Assert.False((await runner.ScopeAsync(assumed, null)).Fencing[0].LeavesPower);
+        Assert.False((await runner.ApplyDeviceScopesAsync(assumed, null)).Fencing[0].LeavesPower);
         UnfencingAgents.Learn(assumed.Fencing[0].Agent);
-        Assert.True((await runner.ScopeAsync(assumed, null)).Fencing[0].LeavesPower);
+        Assert.True((await runner.ApplyDeviceScopesAsync(assumed, null)).Fencing[0].LeavesPower);
     }
 
     [Theory]

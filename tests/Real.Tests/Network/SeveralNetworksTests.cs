@@ -98,11 +98,11 @@ public sealed class SeveralNetworksTests
         using (paths.PrepareFor(first))
         {
             paths.ForgetPrevious(now: 20);
-            Assert.Equal(2, paths.Add(new NodeId(1), null, [0]));
+            Assert.Equal(2, paths.QueuePackets(new NodeId(1), null, [0]));
         }
 
         paths.ForgetPrevious(now: 20);
-        Assert.Equal(1, paths.Add(new NodeId(1), null, [0]));
+        Assert.Equal(1, paths.QueuePackets(new NodeId(1), null, [0]));
 
         static EndPoints Pair(IPAddress address) => new([LoopbackCluster.FreeEndPoints(2, address)]);
     }

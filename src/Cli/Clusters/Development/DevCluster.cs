@@ -39,16 +39,16 @@ internal sealed class DevCluster(string folder, int nodeCount, bool hasMonitors,
         try
         {
             foreach (var machine in _machines) Start(machine);
-            while (!await IsFormedAsync(signals.Token)) await PauseAsync(signals.Token);
+            while (!await IsFormedAsync(signals.Token)) await WaitAndCheckMachinesAsync(signals.Token);
             UpdateSocketLink();
             var clock = Stopwatch.StartNew();
-            while (_machines.Any(IsMonitorStarting) && clock.Elapsed < MonitorTimeout) await PauseAsync(signals.Token);
+            while (_machines.Any(IsMonitorStarting) && clock.Elapsed < MonitorTimeout) await WaitAndCheckMachinesAsync(signals.Token);
             PrintReadyMessage(firstPort);
 
             // Only cancellation or the death of a machine's process ends this loop.
             while (true)
             {
-                await PauseAsync(signals.Token);
+                await WaitAndCheckMachinesAsync(signals.Token);
                 UpdateSocketLink();
             }
         }
@@ -124,7 +124,7 @@ internal sealed class DevCluster(string folder, int nodeCount, bool hasMonitors,
     }
 
     /// <summary>Waits for one poll interval, and fails if a machine's process has exited.</summary>
-    private async Task PauseAsync(CancellationToken stop)
+    private async Task WaitAndCheckMachinesAsync(CancellationToken stop)
     {
         await Task.Delay(MachineFolder.PollInterval, stop);
         var exitedIndex = _processes.FindIndex(each => each.Process.HasExited);

@@ -94,7 +94,7 @@ internal sealed class Installation(ParseResult parsed, Terminal terminal)
         var hosts = new HostNames(DataDirectoryOf(cluster.Name, cluster.NameOf(self)));
         await hosts.PrepareAsync(cluster, self);
         foreach (var name in hosts.UnresolvedNames(cluster)
-            .Intersect(HostNames.NamesOf(cluster, cluster.AllNodes - self)))
+            .Intersect(HostNames.GetHostNames(cluster, cluster.AllNodes - self)))
             terminal.Error.WriteLine($"warning: {HostNames.DescribeUnresolved(name)}");
         return hosts.EndPointsOf(cluster, self).Of(self)[0];
     }

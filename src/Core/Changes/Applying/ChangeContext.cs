@@ -20,7 +20,7 @@ internal delegate IReadOnlyList<string> RestartSettingsFinder(
 internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder findRestartSettings)
 {
     // Fencing's reports on the nodes that are absent from the view, such as which of them are known off.
-    private readonly AbsentNodeTracker _standings = new();
+    private readonly AbsentNodeTracker _absentNodes = new();
 
     // Whether fencing has reported at all. A node without fencing gets no reports, and must not wait for one.
     private bool _hasFencingReported;
@@ -77,9 +77,9 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
         View is { } view && (IsQuorate || !IsRemote) ? view.Nodes | view.Remotes : NodeSet.Empty;
 
     /// <inheritdoc cref="AbsentNodeTracker.IsReported"/>
-    public bool IsFencingStateKnown => _standings.IsReported || !_hasFencingReported;
+    public bool IsFencingStateKnown => _absentNodes.IsReported || !_hasFencingReported;
 
-    public NodeSet KnownOff => _standings.Current.Off;
+    public NodeSet KnownOff => _absentNodes.Current.Off;
 
     /// <summary>
     /// The lost peer in a two-node cluster, until it is known to be off. Nothing can be committed until then.
@@ -112,7 +112,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     {
         if (decided.View.Id != View?.Id) Quorum = ViewQuorum.ForView(decided.View, Configuration);
         (View, IsQuorate) = decided;
-        _standings.OnView(View);
+        _absentNodes.OnView(View);
         if (IsQuorate)
         {
             var onceKnownOff = (AbsentSinceOff | KnownOff) & Configuration.AllNodes;
@@ -129,7 +129,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     public void Apply(FencingChanged changed)
     {
         _hasFencingReported = true;
-        _standings.OnReport(changed.Standings);
+        _absentNodes.OnReport(changed.Standings);
         if (IsQuorate) AbsentSinceOff |= KnownOff;
     }
 
@@ -188,5 +188,5 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
         new(command, purpose) { OnlyIn = View?.Id ?? ViewId.None };
 
     /// <summary>Returns the name of a peer, even if the configuration no longer has it.</summary>
-    public string LastNameOf(NodeId peer) => node.GetLastKnownName(peer);
+    public string GetLastKnownName(NodeId peer) => node.GetLastKnownName(peer);
 }

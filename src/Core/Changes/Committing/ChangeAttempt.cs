@@ -64,8 +64,8 @@ internal sealed class ChangeAttempt(
     private long? _awaitedCallId;
 
     // Each of these two checks is null until it has begun.
-    private MemberPreflightCheck? _memberTrial;
-    private LearnerConnectivityCheck? _learnerTrial;
+    private MemberPreflightCheck? _memberPreflightCheck;
+    private LearnerConnectivityCheck? _learnerCheck;
     private bool _hasRequestedModeCopy;
 
     // Null until the inspection has ended.
@@ -98,9 +98,9 @@ internal sealed class ChangeAttempt(
             if (context.UnfencedPeer is { IsEmpty: false } peer)
                 return DescribeUnfencedPeer(context.Configuration.NameOf(peer.Lowest));
             if (_history is null || _writer is not null) return "a quorum has not answered";
-            if (_awaitedCallId is not null || _memberTrial is { IsFinished: false })
+            if (_awaitedCallId is not null || _memberPreflightCheck is { IsFinished: false })
                 return "the file or its agents are still being checked";
-            if (_learnerTrial is { IsFinished: false }) return "a new node has not answered all members";
+            if (_learnerCheck is { IsFinished: false }) return "a new node has not answered all members";
             return "not all members run the last change yet";
         }
     }
@@ -108,7 +108,7 @@ internal sealed class ChangeAttempt(
     /// <summary>Whether a call, a command, a check on other nodes, or the follower must finish first.</summary>
     private bool IsWaiting =>
         _awaitedCallId is not null || _writer is not null || !follower.IsIdleOrAwaitingRemoval || _isReadingAttributes
-        || _learnerTrial is { IsFinished: false } || _memberTrial is { IsFinished: false };
+        || _learnerCheck is { IsFinished: false } || _memberPreflightCheck is { IsFinished: false };
 
     public void Begin(Effects effects)
     {
@@ -117,10 +117,10 @@ internal sealed class ChangeAttempt(
         else _history = new RevisionEntries();
     }
 
-    public void StepTrials(in Input input, Effects effects)
+    public void StepPeerChecks(in Input input, Effects effects)
     {
-        _memberTrial?.Step(input, effects);
-        _learnerTrial?.Handle(input.Event);
+        _memberPreflightCheck?.Step(input, effects);
+        _learnerCheck?.Handle(input.Event);
     }
 
     public void OnReply(Reply reply, Effects effects)
@@ -180,7 +180,7 @@ internal sealed class ChangeAttempt(
         if (_history is not { } history)
         {
             // The history has not arrived. In a pair it cannot until the lost peer is fenced.
-            CorrectDevices(running, file, effects);
+            OfferDeviceCorrection(running, file, effects);
             return;
         }
 
@@ -234,7 +234,7 @@ internal sealed class ChangeAttempt(
     /// nothing, so a wrong password for the device could otherwise never be corrected. The history can be read only
     /// once the peer is fenced, and the file is then validated again.
     /// </summary>
-    private void CorrectDevices(ParsedFile running, ParsedFile file, Effects effects)
+    private void OfferDeviceCorrection(ParsedFile running, ParsedFile file, Effects effects)
     {
         if (DeviceCorrectedConfiguration is not null || context.UnfencedPeer.IsEmpty) return;
         if (DeviceCorrection.ApplyCorrections(context.Configuration, file.Cluster) is not { } corrected) return;
@@ -261,7 +261,7 @@ internal sealed class ChangeAttempt(
     /// <returns>False if the request has been decided, or is waiting for an answer.</returns>
     private bool TryPassChecks(ParsedFile running, ParsedFile file, Effects effects)
     {
-        if (TryInspect(running, file, effects) is not { } inspected) return false;
+        if (GetOrStartInspection(running, file, effects) is not { } inspected) return false;
         _renameRules ??= new RenameRules(context, file.Cluster);
         _isReadingAttributes = _canCommit && _history is not null && _renameRules.NeedsAttributes;
         if (_isReadingAttributes)
@@ -274,20 +274,20 @@ internal sealed class ChangeAttempt(
         Validate(running, file, inspected);
         // Ask the members only if no objection is final. That ensures that the file includes all members, and that it
         // fits into the messages of the preflight check.
-        if (_canCommit && _memberTrial is null && _objections.TrueForAll(each => each.CanBeForced))
+        if (_canCommit && _memberPreflightCheck is null && _objections.TrueForAll(each => each.CanBeForced))
         {
-            _memberTrial = new MemberPreflightCheck(context, file);
-            _memberTrial.Begin(request.Timeout, effects);
+            _memberPreflightCheck = new MemberPreflightCheck(context, file);
+            _memberPreflightCheck.Begin(request.Timeout, effects);
             return false;
         }
 
         DecideUnlessCommittable(inspected);
         if (Answer is not null) return false;
         var addsNodes = !context.Configuration.AllNodes.Contains(file.Cluster.AllNodes);
-        var needsLearnerTrial = _learnerTrial is null && context.Level >= FeatureLevel.Stages && addsNodes;
-        if (!needsLearnerTrial) return true;
-        _learnerTrial = new LearnerConnectivityCheck(context, stages, file.Cluster);
-        _learnerTrial.Begin(request.Timeout, effects);
+        var needsLearnerCheck = _learnerCheck is null && context.Level >= FeatureLevel.Stages && addsNodes;
+        if (!needsLearnerCheck) return true;
+        _learnerCheck = new LearnerConnectivityCheck(context, stages, file.Cluster);
+        _learnerCheck.Begin(request.Timeout, effects);
         return false;
     }
 
@@ -333,7 +333,7 @@ internal sealed class ChangeAttempt(
     /// Returns the result of checking the agents' parameters and the peers' keys, or starts that check and returns
     /// null.
     /// </summary>
-    private ChangeInspected? TryInspect(ParsedFile running, ParsedFile file, Effects effects)
+    private ChangeInspected? GetOrStartInspection(ParsedFile running, ParsedFile file, Effects effects)
     {
         if (_inspection is not null) return _inspection;
         var resources =
@@ -361,8 +361,8 @@ internal sealed class ChangeAttempt(
             .. _unappliedRevisions.SelectMany(
                 each => rules.CheckAgainstUnappliedRevision(each.Number, each.File?.Cluster)),
             .. inspected.ParameterErrors.Select(error => new Objection(error, CanBeForced: true)),
-            .. _memberTrial?.Objections ?? [], .. _renameRules?.FindObjections() ?? [],
-            .. _learnerTrial?.FindObjections(!request.IsProcedureStep) ?? [],
+            .. _memberPreflightCheck?.Objections ?? [], .. _renameRules?.FindObjections() ?? [],
+            .. _learnerCheck?.FindObjections(!request.IsProcedureStep) ?? [],
             .. context.Level >= FeatureLevel.Tombstones ? Tombstones.FindObjections(stages, file.Cluster) : [],
         ];
         var (number, newest) = GetNewestValidRevision(running);

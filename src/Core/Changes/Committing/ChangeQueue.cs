@@ -22,7 +22,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
     private ChangeAttempt? _attempt;
 
     // Whether an attempt of the first change may have committed it without learning the outcome.
-    private bool _isInDoubt;
+    private bool _mayHaveCommitted;
 
     // The device correction that was last reported to fencing, or null. A device correction is the running
     // configuration with the fence device settings of a file that cannot be committed until a peer is fenced.
@@ -60,7 +60,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
 
     public void Step(in Input input, Effects effects)
     {
-        _attempt?.StepTrials(input, effects);
+        _attempt?.StepPeerChecks(input, effects);
         switch (input.Event)
         {
             case ChangeConfiguration request:
@@ -80,7 +80,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
 
     private void OnCommandDone(ComponentCommandDone done, ChangeAttempt attempt, Effects effects)
     {
-        _isInDoubt |= attempt.MayHaveCommitted && done.Result.Outcome == StateOutcome.Unknown;
+        _mayHaveCommitted |= attempt.MayHaveCommitted && done.Result.Outcome == StateOutcome.Unknown;
         attempt.OnCommandDone(done, effects);
     }
 
@@ -111,7 +111,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
 
             if (_attempt.Answer is not { } answer) break;
             // If an earlier attempt may have committed the change, a refusal by this attempt proves nothing.
-            if (_isInDoubt && answer.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged))
+            if (_mayHaveCommitted && answer.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged))
                 answer = answer with { Outcome = ChangeOutcome.Unknown };
             CompleteChange(index: 0, answer, effects);
         }
@@ -127,7 +127,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
         var index = _changes.FindIndex(each => each.TimerId == id);
         if (index < 0) return;
         var attempt = index == 0 ? _attempt : null;
-        var isUnknown = attempt is not null && (_isInDoubt || attempt.MayHaveCommitted);
+        var isUnknown = attempt is not null && (_mayHaveCommitted || attempt.MayHaveCommitted);
         var reason = $"timed out: {attempt?.WaitReason ?? "earlier changes are under way"}";
         CompleteChange(index,
             CreateFailure(context, isUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, reason), effects);
@@ -153,7 +153,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
         if (index == 0)
         {
             _attempt = null;
-            _isInDoubt = false;
+            _mayHaveCommitted = false;
         }
     }
 

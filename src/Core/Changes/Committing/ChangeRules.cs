@@ -87,7 +87,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         :
         [
             .. CheckNodeIdentities(), .. CheckRemovedNodes(), .. CheckQuorum(), .. CheckNodeLossTolerance(),
-            .. CheckFencing(), .. CheckWatchdogs(), .. CheckElectorate(), .. CheckUninformedMajority(),
+            .. CheckFencing(), .. CheckWatchdogs(), .. CheckProtocolLevels(), .. CheckUninformedMajority(),
             .. CheckGroupsOnOlderReleases(), .. CheckAlerts(), .. CheckFencingArming(), .. CheckConstraints(),
             .. CheckDlm(), .. TicketChangeRules.FindObjections(_current, next, context.Level),
         ];
@@ -286,7 +286,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     }
 
     /// <summary>Objects to newly used settings that need a higher protocol level than the cluster has.</summary>
-    private IEnumerable<Objection> CheckElectorate()
+    private IEnumerable<Objection> CheckProtocolLevels()
     {
         if (context.Level < FeatureLevel.Identity && next.Properties.IsFounded && !_current.Properties.IsFounded)
             yield return new Objection(
@@ -413,8 +413,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         // An absent node still runs its old watchdog, but the others would wait for the timeout in the new file. That
         // is safe if the new file has no watchdog, or if the old one is of the same kind and fires no later.
         var isSameKind = hasWatchdog && currentTerms.HasPill == nextTerms.HasPill;
-        var isCovered = !willHaveWatchdog || (isSameKind && currentTerms.Timeout <= nextTerms.Timeout);
-        return isCovered
+        var isOldWatchdogSufficient = !willHaveWatchdog || (isSameKind && currentTerms.Timeout <= nextTerms.Timeout);
+        return isOldWatchdogSufficient
             ? null
             : new Objection(
                 $"'{name}' is away and has not armed this watchdog, so its resources could run twice; bring it back, "

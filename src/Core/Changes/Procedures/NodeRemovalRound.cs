@@ -17,9 +17,9 @@ namespace Ocf.Changes;
 /// the node meanwhile, which moves its resources away. A method that returns a null result is still waiting. After
 /// <c>Again</c> another round follows, after <c>Blocked</c> only until the timeout, and after <c>Refused</c> none.
 /// </remarks>
-/// <param name="checkStack">This node's components if the round is only a check; else null.</param>
-internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Procedure procedure, Stack? checkStack)
-    : ProcedureRound(dependencies, procedure, isCheck: checkStack is not null)
+/// <param name="componentsForCheck">This node's components if the round is only a check; else null.</param>
+internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Procedure procedure, Stack? componentsForCheck)
+    : ProcedureRound(dependencies, procedure, isCheck: componentsForCheck is not null)
 {
     // The command that makes the node leave, and the event that reports its end.
     private OperatorCommand? _leaveCommand;
@@ -69,7 +69,7 @@ internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Proce
     private RoundResult? CheckLeave(NodeId node, Effects effects)
     {
         // Only the standard resource manager can make that forecast.
-        if (checkStack is not null && checkStack.Of<IManager>() is not ResourceManager)
+        if (componentsForCheck is not null && componentsForCheck.Of<IManager>() is not ResourceManager)
             return EndWithReason(RoundResult.Refused, ChangeRules.CreateStillMemberObjection(Goal.Name).Why);
         if (_forecastRequest is null)
         {

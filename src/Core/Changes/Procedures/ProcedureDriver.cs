@@ -184,7 +184,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
 
         // Wait for the newest revision: an earlier round may have committed it, so the running file does not show the
         // next step.
-        if (!RunsNewestRevision && !IsLeavingNodeBack)
+        if (!RunsNewestRevision && !IsNodeBeingRemovedPresent)
         {
             var reason = dependencies.Follower.LagReason ?? "a member has yet to apply a change";
             if (isOverdue) EnterState(ProcedureState.Stalled, procedure, [new Objection(reason)], effects);
@@ -208,8 +208,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         }
         if (_round.Result is not null) return;
         _round.Advance(effects);
-        var isSlow = procedure.Goal.Kind == ProcedureKind.RotateKey && now - _currentStep.Since >= MaxRotationStep;
-        if (GetStateAfterRound(_round.Result, isOverdue, isSlow) is { } state)
+        var isRotationStepSlow = procedure.Goal.Kind == ProcedureKind.RotateKey && now - _currentStep.Since >= MaxRotationStep;
+        if (GetStateAfterRound(_round.Result, isOverdue, isRotationStepSlow) is { } state)
             EnterState(state, procedure, _round.Remarks, effects);
     }
 
@@ -241,7 +241,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     /// <summary>
     /// Whether the node being removed has rejoined since the commit. The revision then waits until it leaves again.
     /// </summary>
-    private bool IsLeavingNodeBack => NodeBeingRemoved is { } node && _context.PresentNodes.Contains(node);
+    private bool IsNodeBeingRemovedPresent => NodeBeingRemoved is { } node && _context.PresentNodes.Contains(node);
 
     /// <summary>
     /// The state in which the procedure ends if it fails. <c>Refused</c> promises that nothing has changed. A removal
@@ -250,15 +250,15 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     private ProcedureState FailureState => NodeBeingRemoved is null ? ProcedureState.Refused : ProcedureState.Abandoned;
 
     /// <summary>
-    /// Returns the state that the procedure enters after a round, or null to keep its state. <paramref name="end"/> is
+    /// Returns the state that the procedure enters after a round, or null to keep its state. <paramref name="roundResult"/> is
     /// null while the round is still running.
     /// </summary>
-    private ProcedureState? GetStateAfterRound(RoundResult? end, bool isOverdue, bool isSlow) => end switch
+    private ProcedureState? GetStateAfterRound(RoundResult? roundResult, bool isOverdue, bool isRotationStepSlow) => roundResult switch
     {
         RoundResult.Reached => ProcedureState.Done,
         RoundResult.Refused when RunsNewestRevision => FailureState,
         RoundResult.Blocked when isOverdue => FailureState,
-        not null when isOverdue || isSlow => ProcedureState.Stalled,
+        not null when isOverdue || isRotationStepSlow => ProcedureState.Stalled,
         _ => null,
     };
 

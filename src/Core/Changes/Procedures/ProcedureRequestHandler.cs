@@ -88,12 +88,12 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
     private ChangeDecided? AdvanceCall(Call call, Effects effects)
     {
         var request = call.Request;
-        var last = driver.LatestProcedure;
-        var isAnyRunning = last is { State: ProcedureState.Running };
+        var latest = driver.LatestProcedure;
+        var isAnyRunning = latest is { State: ProcedureState.Running };
         // A call begins to follow a procedure only while that is running, and then follows it to its end.
-        call.IsFollowing = IsRequestedBy(call, last) && (call.IsFollowing || isAnyRunning);
+        call.IsFollowing = IsRequestedBy(call, latest) && (call.IsFollowing || isAnyRunning);
         call.MayHaveBegun |= call.IsFollowing;
-        if (call.IsFollowing && last is not null) return last.IsOpen ? null : CreateFinalAnswer(last);
+        if (call.IsFollowing && latest is not null) return latest.IsOpen ? null : CreateFinalAnswer(latest);
         var mustWaitForTurn = isAnyRunning || driver.IsStoring;
         if (mustWaitForTurn || !context.IsQuorate) return null;
 
@@ -110,11 +110,11 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
             context.Revision,
             ProcedureState.Running,
             Remarks: []);
-        if (call.CheckRound is null or { IsOutdated: true } || !ReferenceEquals(call.ProcedureAtCheck, last))
+        if (call.CheckRound is null or { IsOutdated: true } || !ReferenceEquals(call.ProcedureAtCheck, latest))
         {
             // Passing this node's components (the stack) makes the round a check.
             call.CheckRound = driver.CreateRound(procedure, request.Host.Stack);
-            call.ProcedureAtCheck = last;
+            call.ProcedureAtCheck = latest;
         }
         // A check that has ended was handled in an earlier step. It is repeated once the timer has discarded it.
         if (call.CheckRound.Result is not null) return null;

@@ -30,12 +30,12 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     private bool _supportsStages;
 
     // Whether this incarnation started as a removed node.
-    private bool _hasStoodDown;
+    private bool _startedAsRemoved;
     private bool _hearsPeers;
     private bool _isLeaving;
 
     // Whether this node, having stood down, has stopped its resources.
-    private bool _isIdle;
+    private bool _hasStoppedResources;
     private long _timerId;
 
     /// <summary>The removal of this node is under way.</summary>
@@ -57,7 +57,7 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
                 _hearsPeers = !changed.Connectivity.Hears.IsEmpty;
                 break;
             case StoodDownIdle:
-                _isIdle = true;
+                _hasStoppedResources = true;
                 break;
             case LeaveBegun:
                 _isLeaving = true;
@@ -66,7 +66,7 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
                 OnReport(input.From, report, effects);
                 break;
             // A stage that differs from the one at the start is durable now.
-            case StageStored when input.From == context.Self && IsRemoved != _hasStoodDown:
+            case StageStored when input.From == context.Self && IsRemoved != _startedAsRemoved:
                 EndIncarnation(effects);
                 break;
         }
@@ -90,10 +90,10 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     private void OnStarted(Started started, Effects effects)
     {
         _supportsStages = started.Speaks.Contains(FeatureLevel.Stages);
-        _hasStoodDown = started.IsRemoved;
+        _startedAsRemoved = started.IsRemoved;
         _latestStage = started.Records.OfType<StageRecord>()
             .FirstOrDefault(each => each.Generation == context.GenerationNumber, _latestStage);
-        if (_hasStoodDown) RequestStageFromMembers(effects);
+        if (_startedAsRemoved) RequestStageFromMembers(effects);
     }
 
     /// <summary>Whether the report names this node, and no other cluster. An unknown cluster id matches any.</summary>
@@ -108,7 +108,7 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     /// <summary>Asks the members whether this node is still removed, and sets the timer to ask again.</summary>
     private void RequestStageFromMembers(Effects effects)
     {
-        effects.Send(context.Configuration.MemberNodes - context.Self, new StageWanted(IsStopping: !_isIdle));
+        effects.Send(context.Configuration.MemberNodes - context.Self, new StageWanted(IsStopping: !_hasStoppedResources));
         _timerId = context.NextId();
         effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
     }
@@ -138,7 +138,7 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
             (report.Revision, report.Position).CompareTo((_latestStage.Revision, _latestStage.Position)) < 0;
         if (isOutdatedRemoval || isOlderThanLast) return;
         AdoptStage(report, effects);
-        if (report.Stage == NodeStage.Learner && !_hasStoodDown && !_isLeaving) AnswerAsLearner(from, report, effects);
+        if (report.Stage == NodeStage.Learner && !_startedAsRemoved && !_isLeaving) AnswerAsLearner(from, report, effects);
     }
 
     /// <summary>Makes the reported stage the latest. It is persisted only if this node is or was removed.</summary>

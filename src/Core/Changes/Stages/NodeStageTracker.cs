@@ -116,7 +116,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
             case OutsiderHeard heard when FindTrackedEntry(heard.Node) is { } tracked:
                 OnOutsiderMessage(tracked, heard.Message, effects);
                 break;
-            case StageWanted when !context.IsRemote && !IsBeingRemoved(input.From):
+            case StageWanted when !context.IsRemote && !IsOffAndBeingRemoved(input.From):
                 effects.Send(input.From, CreateStageReport(NodeStage.Voter, context.Configuration.NameOf(input.From)));
                 break;
             case StageStored when context.View is { } view && view.Contains(input.From):
@@ -181,7 +181,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     /// it is a voter, because its return would delay the removal. Always false without quorum, because the members may
     /// then need it.
     /// </summary>
-    private bool IsBeingRemoved(NodeId node) => context.IsQuorate && context.KnownOff.Contains(node)
+    private bool IsOffAndBeingRemoved(NodeId node) => context.IsQuorate && context.KnownOff.Contains(node)
         && (node == NodeBeingRemoved || FindTrackedEntry(node)?.Entry is { Stage: NodeStage.Removed, Awaits: > 0 });
 
     /// <summary>

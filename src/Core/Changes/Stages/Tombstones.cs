@@ -38,7 +38,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     private ReadRetiredKey? _pendingKeyRead;
 
     // The removed nodes that have reported that they run nothing, and whose tombstones are to be acknowledged.
-    private NodeSet _stoodDown;
+    private NodeSet _nodesToAcknowledge;
 
     // Whether a write by Advance is in progress.
     private bool _isWriting;
@@ -80,7 +80,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         switch (input.Event)
         {
             case OutsiderHeard { Message: StageWanted { IsStopping: false } } heard:
-                _stoodDown += heard.Node;
+                _nodesToAcknowledge += heard.Node;
                 break;
             case RetiredKeyRead read when read.Id == _pendingKeyRead?.Id:
                 OnRetiredKeyRead(_pendingKeyRead.File, read);
@@ -115,8 +115,8 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     public void Advance(Effects effects)
     {
         if (_isWriting || !context.IsStateCurrent || context.Level < FeatureLevel.Tombstones) return;
-        var stoodDown = _stoodDown;
-        _stoodDown = NodeSet.Empty;
+        var stoodDown = _nodesToAcknowledge;
+        _nodesToAcknowledge = NodeSet.Empty;
         // Drop cached keys whose file is in use, because a later key may have the same file name.
         foreach (var file in follower.RunningFile?.KeyFiles ?? []) _retiredKeys.Remove(file);
         foreach (var (entry, position) in stages.Tombstones)
@@ -130,7 +130,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
                 ? entry with { Tombstone = TombstoneState.Acknowledged, RetiredKey = default }
                 : entry;
             if (LacksRetiredKey(updated))
-                updated = updated with { RetiredKey = FindRetiredKey(entry.KeyFile, effects) };
+                updated = updated with { RetiredKey = GetOrStartReadingRetiredKey(entry.KeyFile, effects) };
             if (entry.KeyFile == "" && follower.RunningFile?.KeyFiles is [var key, ..])
                 updated = updated with { KeyFile = key };
             if (updated == entry) continue;
@@ -153,7 +153,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
 
     /// <summary>Returns the cached content of a replaced key, or starts reading it unless a read is running.</summary>
     /// <returns>Empty until the machine has read the key.</returns>
-    private Payload FindRetiredKey(string file, Effects effects)
+    private Payload GetOrStartReadingRetiredKey(string file, Effects effects)
     {
         if (_retiredKeys.TryGetValue(file, out var key)) return key;
         if (_pendingKeyRead is not null) return default;

@@ -66,8 +66,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     // Both say whether the view has quorum, and differ only while that is still pending. The first is then true,
     // because quorum is not lost, and the second is false, because no votes have confirmed it.
-    private bool _isQuorate;
-    private bool _hasVotes;
+    private bool _mayHaveQuorum;
+    private bool _hasConfirmedQuorum;
 
     // Whether this node's copy has been up to date at some time since its start.
     private bool _wasCurrent;
@@ -213,11 +213,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         if (decided.IsLost || decided.View.Id != _view?.Id) _pendingChanges.MarkAllLate();
         _view = decided.View;
-        _isQuorate = !decided.IsLost;
-        _hasVotes = decided.Quorate;
+        _mayHaveQuorum = !decided.IsLost;
+        _hasConfirmedQuorum = decided.Quorate;
         _isCatchingUp = configuration.MemberNodes.Contains(self);
         _debouncer?.ReleaseAll(Find, effects);
-        if (!_isQuorate) _pendingChanges.AnswerAll(StateOutcome.Unavailable, effects);
+        if (!_mayHaveQuorum) _pendingChanges.AnswerAll(StateOutcome.Unavailable, effects);
     }
 
     private void OnStateCurrent(StateCurrent current, Effects effects)
@@ -274,14 +274,14 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             configuration.RemoteNodes.Contains(node)));
         var level = _view?.Level ?? 0;
         var isBehind = (_isCatchingUp && _lastCurrentView != _view?.Id) || !IsOwnCopyReliable;
-        var hasState = _hasVotes && level >= FeatureLevel.ReplicatedState;
+        var hasState = _hasConfirmedQuorum && level >= FeatureLevel.ReplicatedState;
         // The list may lack attributes until the copy has been current once. The exception is a cluster whose protocol
         // level has no replicated state, and so no attributes. Only a view with quorum proves such a level, because a
         // new node also begins at a low level.
-        var isKnownToHaveNoState = _hasVotes && !hasState;
+        var isKnownToHaveNoState = _hasConfirmedQuorum && !hasState;
         var isIncomplete = !_wasCurrent && !isKnownToHaveNoState;
         var answer = new AttributesListed(
-            _selfName, _hasVotes, level, hasState && isBehind, nodes, Attributes: [], _generation, isIncomplete);
+            _selfName, _hasConfirmedQuorum, level, hasState && isBehind, nodes, Attributes: [], _generation, isIncomplete);
         // This node's committed transient attributes do not count while they belong to an earlier boot.
         var visibleNodes = _committedBootId == _bootId ? members : members - self;
         var parts = GetVisibleAttributes(visibleNodes)
@@ -341,7 +341,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         StateOutcome? immediateOutcome = null;
         if (!IsValid(request)) immediateOutcome = StateOutcome.Invalid;
         else if (_pendingChanges.IsFull) immediateOutcome = StateOutcome.Busy;
-        else if (!isOwn && !_isQuorate) immediateOutcome = StateOutcome.Unavailable;
+        else if (!isOwn && !_mayHaveQuorum) immediateOutcome = StateOutcome.Unavailable;
         // A request for the committed value needs no write, but only if this node's copy is reliable. In an outdated
         // copy an equal value proves nothing, because others write too: a ticket may have been granted since, and a
         // primary sets the promotion scores of other nodes.
@@ -355,7 +355,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
 
         var change = _pendingChanges.Record(request);
-        change.IsLate = !_isQuorate;
+        change.IsLate = !_mayHaveQuorum;
         if (request.Delay > TimeSpan.Zero)
         {
             // A dampened change is answered at once, and submitted when its delay ends. A running delay is not
@@ -368,7 +368,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
 
         change.IsDelayed = false;
-        if (_isQuorate)
+        if (_mayHaveQuorum)
         {
             change.WaitingCalls.Add(request.Call);
             effects.After(configuration.Timing.Token * 2, new AnswerDue(request.Call));

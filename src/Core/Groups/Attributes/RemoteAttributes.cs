@@ -22,7 +22,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     private readonly Queue<ComponentCommand> _pendingCommands = new();
 
     // By key: the entries that hold operator commands.
-    private readonly SortedDictionary<string, ClusterEntry> _decisions = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, ClusterEntry> _operatorCommands = new(StringComparer.Ordinal);
 
     // The entries in the pages received so far of the current list.
     private List<ClusterEntry> _receivedEntries = [];
@@ -138,7 +138,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         if (!relayed.IsLast) return;
         // IsCurrent announces that the copy has become current, so it is true only for the first list since the start.
         effects.Raise(new ClusterEntriesChanged(_receivedEntries, relayed.IsWhole, IsCurrent: !_wasCurrent));
-        ReportDecisions(relayed.IsWhole, effects);
+        ReportOperatorCommands(relayed.IsWhole, effects);
         _receivedEntries = [];
         _wasCurrent = true;
     }
@@ -146,14 +146,14 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     /// <summary>
     /// Applies the operator commands in the received list. If the list has any, it reports all known ones.
     /// </summary>
-    private void ReportDecisions(bool isWhole, Effects effects)
+    private void ReportOperatorCommands(bool isWhole, Effects effects)
     {
         var changed = _receivedEntries.FindAll(entry => ClusterEntry.IsOperatorCommandKey(entry.Key));
-        if (isWhole) _decisions.Clear();
+        if (isWhole) _operatorCommands.Clear();
         if (changed.Count == 0) return;
         foreach (var entry in changed)
-            if (entry.Value is null) _decisions.Remove(entry.Key);
-            else _decisions[entry.Key] = entry;
-        effects.Raise(new DecisionsLogged(_decisions.Values.ToArray(), ViewId.None, IsAgreed: true));
+            if (entry.Value is null) _operatorCommands.Remove(entry.Key);
+            else _operatorCommands[entry.Key] = entry;
+        effects.Raise(new DecisionsLogged(_operatorCommands.Values.ToArray(), ViewId.None, IsAgreed: true));
     }
 }

@@ -157,15 +157,15 @@ internal sealed class StateHolds(
         Invariant.That(!tenure.Fenced.Contains(self), tenure.Fenced, self);
         var actions = new List<StateAction>();
         var laterActions = new List<StateAction>();
-        foreach (var (node, oldest, newest, isOnlyExclusive) in machine.GetHolders())
+        foreach (var (node, oldestIncarnation, newestIncarnation, isOnlyExclusive) in machine.GetHolders())
         {
             // The incarnation is zero if the node is not in the view.
             var incarnation = view.IncarnationOf(node);
 
             // The action covers the earlier incarnations of a node in the view, and all incarnations of an absent one.
-            var lastEndedIncarnation = incarnation > 0 ? incarnation - 1 : newest;
+            var lastEndedIncarnation = incarnation > 0 ? incarnation - 1 : newestIncarnation;
             var nodeOverAction = new StateAction(StateActionKind.NodeOver, Node: node, Life: lastEndedIncarnation);
-            var hasRestarted = incarnation > oldest;
+            var hasRestarted = incarnation > oldestIncarnation;
             if (hasRestarted || (tenure.Fenced.Contains(node) && tenure.HasOwnershipEnded(node)))
             {
                 actions.Add(nodeOverAction);

@@ -122,17 +122,17 @@ internal sealed class LockClients(
     /// </summary>
     private LockTold? OpenSpace(OpenLockspace open, Instant now, Effects effects)
     {
-        var terms = open.Rules is { } rules ? EncodedLockspaceRules.Encode(rules, context.Configuration) : null;
-        if (LockRequestValidator.Validate(open, terms) is { } error)
+        var encodedRules = open.Rules is { } rules ? EncodedLockspaceRules.Encode(rules, context.Configuration) : null;
+        if (LockRequestValidator.Validate(open, encodedRules) is { } error)
             return LockTold.ForOutcome(LockOutcome.Invalid, error);
-        Invariant.That((terms is null) == (open.Rules is null));
+        Invariant.That((encodedRules is null) == (open.Rules is null));
         var key = LockKey.ForLockspace(open.Name);
         if (!locks.HasRoomFor(key)) return LockTold.ForOutcome(LockOutcome.Full);
         var lockRequest =
             new TakeLock(open.Name, LockMode.Null, InfiniteTimeout, open.Text, Owner: "") { Call = open.Call };
         var ownLock = locks.Add(key, lockRequest, parent: null, now);
         ownLock.IsPrivileged = open.Needs == ClientAccess.Administer;
-        var request = new PendingLockRequest(lockRequest.Mode, Flags: default, InfiniteTimeout, terms?.Content, now)
+        var request = new PendingLockRequest(lockRequest.Mode, Flags: default, InfiniteTimeout, encodedRules?.Content, now)
         {
             Call = open.Call, IsTry = open.IsNew,
         };

@@ -48,12 +48,12 @@ internal sealed class LockListQueries
     /// Answers the open queries with this node's locks alone. This is for a cluster whose protocol level has no locks
     /// yet, where the other members may have no lock manager to ask.
     /// </summary>
-    public void AnswerWithLocalLocks(LocalLockLister report, Instant now, Effects effects)
+    public void AnswerWithLocalLocks(LocalLockLister lister, Instant now, Effects effects)
     {
         Invariant.That(_view is null);
         foreach (var query in _openQueries.Values)
         {
-            var locks = report.List(query.CreateMessage(ViewId.None), now);
+            var locks = lister.List(query.CreateMessage(ViewId.None), now);
             var isMore = locks.Count == ListLocks.MaxLocks;
             effects.Answer(query.Request.Call, new LocksListed(locks, isMore, AwaitedNodes: [], IsTooEarly: true));
         }

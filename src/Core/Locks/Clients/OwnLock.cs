@@ -156,11 +156,11 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
         // The master may have demoted the lock to end a deadlock.
         else if (request.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);
         // The master may have left the held mode, or granted the requested or the alternative one.
-        else Demote(CommonToAllOutcomes(mode, request));
+        else Demote(GetModeCommonToAllOutcomes(mode, request));
     }
 
     /// <summary>The strongest mode within the held mode, the requested mode and the request's alternative.</summary>
-    private static LockMode CommonToAllOutcomes(LockMode heldMode, PendingLockRequest request) =>
+    private static LockMode GetModeCommonToAllOutcomes(LockMode heldMode, PendingLockRequest request) =>
         LockModes.StrongestCommon(
             LockModes.StrongestCommon(heldMode, request.Mode), request.Flags.GetAlternativeMode(request.Mode));
 

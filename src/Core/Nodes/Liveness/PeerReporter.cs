@@ -126,9 +126,9 @@ internal sealed class PeerReporter(
         if (detector.Processor.IsSlow) values.Add(new("slow processor", Flag: true));
 
         // With redundant networks, each network to each peer counts as a link. Otherwise each lossy peer counts as one.
-        if (Networks is { } watch)
+        if (Networks is { } networkMonitor)
         {
-            var impairedPerNetwork = watch.Names.Select((_, i) => watch.FindImpairedPeers(i, detector.Hears).Count);
+            var impairedPerNetwork = networkMonitor.Names.Select((_, i) => networkMonitor.FindImpairedPeers(i, detector.Hears).Count);
             values.Add(ImpairedLinks.CreateValue(impairedPerNetwork.Sum()));
         }
         else if ((detector.Lossy & detector.Hears) is { IsEmpty: false } lossy)

@@ -141,9 +141,9 @@ internal sealed class Proposal(Propose propose)
         // another view in between.
         var inherits = quorateView is not null && propose.Members.Contains(quorateView.Nodes)
             && quorateView.Members.All(member => ComesDirectlyFrom(member.Node, quorateView));
-        return ViewElectorates.Combine(propose.Members, votes, ReportOf, inherits);
+        return ViewElectorates.Combine(propose.Members, votes, GetReport, inherits);
 
-        ElectorateReport? ReportOf(NodeId node)
+        ElectorateReport? GetReport(NodeId node)
         {
             if (_accepts[node.Index] is not { Electorates: { } report } accept) return null;
 

@@ -17,7 +17,7 @@ namespace Ocf.Nodes;
 internal sealed class Authority(ClusterConfiguration configuration)
 {
     // Tracks what fencing has proved about the nodes outside the view.
-    private readonly AbsentNodeTracker _standings = new();
+    private readonly AbsentNodeTracker _absentNodes = new();
     private MajorityRule _majority = new(configuration.Nodes);
 
     // The current view, and whether it has quorum; null before the first view.
@@ -80,18 +80,18 @@ internal sealed class Authority(ClusterConfiguration configuration)
             case QuorumDecided decided:
                 if (decided.View.Id != _lastDecision?.View.Id) Quorum = ViewQuorum.ForView(decided.View, configuration);
                 _lastDecision = decided;
-                _standings.OnView(decided.View);
-                _nodesWithoutDaemon &= _standings.Current.WithoutDaemon;
+                _absentNodes.OnView(decided.View);
+                _nodesWithoutDaemon &= _absentNodes.Current.WithoutDaemon;
                 break;
             case NodesKnownOff report:
-                _standings.OnReport(report);
+                _absentNodes.OnReport(report);
                 // A leaving node of a pair ignores new proof that its peer is off, and so does not gain the authority.
                 // The peer may already know that this node has left. When it returns, it would then continue alone,
                 // without whatever this node had committed in the meantime. So the set may only shrink here.
                 var ignoresNewProof = IsLeaving && PairRules.SurvivorCommitsAlone(configuration);
                 _nodesWithoutDaemon = ignoresNewProof
-                    ? _nodesWithoutDaemon & _standings.Current.WithoutDaemon
-                    : _standings.Current.WithoutDaemon;
+                    ? _nodesWithoutDaemon & _absentNodes.Current.WithoutDaemon
+                    : _absentNodes.Current.WithoutDaemon;
                 break;
             case VotesChanged changed:
                 configuration = changed.Configuration;

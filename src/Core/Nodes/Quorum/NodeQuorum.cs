@@ -57,7 +57,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         waitForAll: true);
 
     // What fencing has proved about the nodes outside the view.
-    private readonly AbsentNodeTracker _standings = new();
+    private readonly AbsentNodeTracker _absentNodes = new();
 
     // The identities of the witness stores whose votes the view still needs.
     private readonly List<ulong> _missingVotes = [];
@@ -164,7 +164,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     /// starts again once it has ended.
     /// </summary>
     private NodeSet NodesWithoutDaemon =>
-        _standings.IsReported ? _standings.Current.WithoutDaemon & _configured : NodeSet.Empty;
+        _absentNodes.IsReported ? _absentNodes.Current.WithoutDaemon & _configured : NodeSet.Empty;
 
     private IEnumerable<Finding> WaitFindings
     {
@@ -305,7 +305,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     {
         Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0, installed.View, View);
         View = installed.View;
-        _standings.OnView(View);
+        _absentNodes.OnView(View);
         EvaluateElectorates(View);
         DecideQuorum(effects);
         AnnounceAllSeen(effects);
@@ -321,7 +321,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     private void OnNodesKnownOff(NodesKnownOff off, Effects effects)
     {
         Invariant.That(off.Nodes.Contains(off.Fenced), off.Nodes, off.Fenced);
-        _standings.OnReport(off);
+        _absentNodes.OnReport(off);
         DecideQuorum(effects);
     }
 

@@ -114,7 +114,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 OnQuorumDecided(decided, effects);
                 break;
             case Departing:
-                SendStep(LeaveStep.Completed, effects);
+                SetAndBroadcastStep(LeaveStep.Completed, effects);
                 break;
             case LeaveStepOverdue:
                 // Outdated or irrelevant: the conditions above do not hold.
@@ -276,7 +276,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
             return;
         }
 
-        SendStep(LeaveStep.Aborted, effects);
+        SetAndBroadcastStep(LeaveStep.Aborted, effects);
         _currentStep = _currentStep with { Step = LeaveStep.Staying };
         RaiseDecision(ToSingleLine($"{DescribeWatcher(watcher)} objects: {veto}"), effects);
     }
@@ -284,7 +284,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void BeginStep(LeaveStep step, Effects effects)
     {
         Invariant.That(step > _currentStep.Step);
-        SendStep(step, effects);
+        SetAndBroadcastStep(step, effects);
         _pendingWatchers.Clear();
 
         // A node without quorum still asks whether it may leave, but does not wait for the clients' work.
@@ -320,7 +320,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     }
 
     /// <summary>Makes the given step the current one, and sends it to all watchers.</summary>
-    private void SendStep(LeaveStep step, Effects effects)
+    private void SetAndBroadcastStep(LeaveStep step, Effects effects)
     {
         Invariant.That(_currentStep.Step != LeaveStep.Completed);
         _currentStep = new LeaveStepTold(step, _currentStep.Number + 1);

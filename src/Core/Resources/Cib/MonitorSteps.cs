@@ -33,13 +33,13 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         // Cancel monitors only if the plan gives the resource an active role. A stop ends them anyway.
         var willBeActive = instance.NextRole > Role.Stopped;
         if (!willBeActive || instance.IsOrphan) return;
-        foreach (var active in instance.RunningOn)
+        foreach (var activeNode in instance.RunningOn)
         {
-            var isUsable = active is { IsOnline: true, IsUnclean: false, IsStandby: false, IsPending: false }
-                && (active.IsRemote || !active.IsShuttingDown);
+            var isUsable = activeNode is { IsOnline: true, IsUnclean: false, IsStandby: false, IsPending: false }
+                && (activeNode.IsRemote || !activeNode.IsShuttingDown);
             if (!isUsable) continue;
-            var stopsHere = active != (instance.Target ?? node);
-            CancelObsoleteMonitors(instance, active, stopsHere, isUnderMaintenance ? Role.Unknown : role);
+            var stopsHere = activeNode != (instance.Target ?? node);
+            CancelObsoleteMonitors(instance, activeNode, stopsHere, isUnderMaintenance ? Role.Unknown : role);
         }
 
         Invariant.That(node is null || instance.IsPrimitive);
@@ -207,7 +207,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// Starts a monitor for the stopped role on each node where the resource will not run, and cancels it on the node
     /// where it will.
     /// </summary>
-    private void PlanStoppedRoleMonitors(ResourceSteps steps, OperationDefinition operation, Node? active)
+    private void PlanStoppedRoleMonitors(ResourceSteps steps, OperationDefinition operation, Node? activeNode)
     {
         var instance = steps.Instance;
         Invariant.That(operation.Role == Role.Stopped);
@@ -217,11 +217,11 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         {
             var isReachable = node is { IsOnline: true, IsUnclean: false, IsPending: false };
             if (!node.IsAvailable && !isReachable) continue;
-            var isRecorded = HasRunningMonitor(instance, node, operation.IntervalMs)
+            var keepsRunning = HasRunningMonitor(instance, node, operation.IntervalMs)
                 && steps.FindStopOn(node) is not { IsPlanned: true };
-            if (node == active && isRecorded)
+            if (node == activeNode && keepsRunning)
                 graph.Add("cancel", instance, node, isRequired: true, "active there", operation.IntervalMs);
-            if (node != active && !isRecorded)
+            if (node != activeNode && !keepsRunning)
                 graph.Add("monitor", instance, node, isRequired: true, "must stay stopped there", operation.IntervalMs);
         }
     }

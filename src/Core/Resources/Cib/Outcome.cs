@@ -65,7 +65,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         Invariant.That(bundle.Kind == ResourceKind.Bundle);
         // A bundle's first child holds the replicas. Its second child, if any, is the clone of the resource that runs
         // inside the containers, whose instances have the same numbers as the replicas.
-        var inner = bundle.Children.Length > 1 ? bundle.Children[1].Primitives.ToList() : [];
+        var innerInstances = bundle.Children.Length > 1 ? bundle.Children[1].Primitives.ToList() : [];
         foreach (var (number, replica) in bundle.Children[0].Children.Index())
         {
             // A replica is named after its last part. Its container is the part whose agent is the bundle's container
@@ -73,7 +73,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
             var name = replica.Children[^1].Id;
             var technology = bundle.Definition.Container?.Technology;
             var container = GetFinalPlacement(replica.Children.First(each => each.Definition.Type == technology));
-            var role = number < inner.Count ? GetFinalPlacement(inner[number]).Role : container.Role;
+            var role = number < innerInstances.Count ? GetFinalPlacement(innerInstances[number]).Role : container.Role;
             if (container.Role == Role.Stopped) role = Role.Stopped;
             yield return new PlacedResource(name, name, bundle.Id, role, role == Role.Stopped ? [] : container.Nodes);
         }

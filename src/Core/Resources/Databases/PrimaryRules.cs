@@ -95,20 +95,20 @@ internal static class PrimaryRules
     /// Chooses the synchronous standbys, preferring members of the view. The stream to a lost node lasts until it times
     /// out, so the view shows the loss first.
     /// </summary>
-    private static SyncRule ChooseRule(CopyInput input, CopyName[] streaming, CopyName[] awaited)
+    private static SyncRule ChooseRule(CopyInput input, CopyName[] streaming, CopyName[] alreadySynchronous)
     {
         if (input.Settings.Mode == ReplicationMode.Async) return SyncRule.Alone;
         // Standbys that are already synchronous rank first.
-        var ranked = streaming.OrderBy(each => !awaited.Contains(each));
+        var ranked = streaming.OrderBy(each => !alreadySynchronous.Contains(each));
 
         // A new primary keeps the standbys of its rule for a while, even if they do not stream yet.
-        var stillConnecting = input.Age < StandbyConnectGrace ? awaited : [];
+        var stillConnecting = input.Age < StandbyConnectGrace ? alreadySynchronous : [];
         var rule = SyncRule.Awaiting(ranked.Concat(stillConnecting).Where(each => input.Members.Contains(each.Node)));
         if (rule.Awaited.Count > 0) return rule;
 
         // No member qualifies. Strict mode never acknowledges alone, so it waits for standbys outside the view.
         return input.Settings.Mode == ReplicationMode.Strict
-            ? SyncRule.Awaiting(ranked.Concat(awaited))
+            ? SyncRule.Awaiting(ranked.Concat(alreadySynchronous))
             : SyncRule.Alone;
     }
 }

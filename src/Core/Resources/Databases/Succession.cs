@@ -96,9 +96,9 @@ internal static class Succession
         var record = state.Record;
         var ownCopy = state.ReportOf(node)?.Copy ?? LocalCopy.Empty;
         // A copy without data can win only if no present copy has any. It then creates the database.
-        var hasData =
+        var isDataEligible =
             ownCopy.Data == CopyData.Whole || state.ReportsOf(present).All(report => report.Copy.Data == CopyData.None);
-        if (!hasData || !nodes.Contains(node) || record.Procedure is { HoldsElections: true })
+        if (!isDataEligible || !nodes.Contains(node) || record.Procedure is { HoldsElections: true })
             return Score.MinusInfinity;
         if (record.Forced == node) return ForcedScore;
         if (!CanWinWithoutLoss(state, nodes, present, node)) return Score.MinusInfinity;

@@ -37,7 +37,7 @@ internal sealed class FenceAttempts(
     private Instant?[] _joinDeadlines = new Instant?[configuration.Nodes.Count];
 
     // By device: the members whose last check of the device failed.
-    private NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
+    private NodeSet[] _membersWithFailedCheck = new NodeSet[configuration.Fencing.Count];
 
     // This node's incarnation, and the low bits of the last id.
     private ulong _incarnation;
@@ -83,7 +83,7 @@ internal sealed class FenceAttempts(
     public void ApplyConfiguration(ClusterConfiguration next)
     {
         configuration = next;
-        _doubters = new NodeSet[next.Fencing.Count];
+        _membersWithFailedCheck = new NodeSet[next.Fencing.Count];
         RequestedTargets &= next.AllNodes;
         next.AllNodes.MakeRoomIn(ref _attempts);
         next.AllNodes.MakeRoomIn(ref _commands);
@@ -91,7 +91,7 @@ internal sealed class FenceAttempts(
         next.AllNodes.MakeRoomIn(ref _joinDeadlines);
     }
 
-    public void OnDeviceDoubted(DeviceDoubted doubted) => _doubters[doubted.Device] = doubted.By;
+    public void OnDeviceDoubted(DeviceDoubted doubted) => _membersWithFailedCheck[doubted.Device] = doubted.By;
 
     public void OnNodesKeptOut(NodesKeptOut keptOut)
     {
@@ -361,9 +361,9 @@ internal sealed class FenceAttempts(
         var levels = configuration.LevelsOf(attempt.Target);
 
         // The choice of the executor considers which members have failed to check a device of this level.
-        var doubters = NodeSet.Empty;
-        foreach (var device in attempt.ChooseLevel(levels)?.Devices ?? []) doubters |= _doubters[device.Index];
-        if (attempt.ChooseExecutor(view, state.Self, levels.Count, doubters) is not { } executor)
+        var membersWithFailedCheck = NodeSet.Empty;
+        foreach (var device in attempt.ChooseLevel(levels)?.Devices ?? []) membersWithFailedCheck |= _membersWithFailedCheck[device.Index];
+        if (attempt.ChooseExecutor(view, state.Self, levels.Count, membersWithFailedCheck) is not { } executor)
         {
             EndTry(now, attempt, FenceOutcome.Failed, "no other member is left to do it", effects);
             return;
@@ -385,8 +385,8 @@ internal sealed class FenceAttempts(
             view.Id, attempt.Id, attempt.Target, attempt.Incarnation, level.Id, attempt.TryNumber, attempt.Reason,
             MayLeaveOff: view.Level >= FeatureLevel.RebootLimits && !IsOperatorCommand(attempt.Target));
         effects.Send(executor, request, staleAfter: configuration.Timing.Heartbeat);
-        var limit = level.AttemptTimeout + configuration.Timing.Token;
-        effects.After(limit, new FenceOverdue(attempt.Target, attempt.Id));
+        var replyTimeout = level.AttemptTimeout + configuration.Timing.Token;
+        effects.After(replyTimeout, new FenceOverdue(attempt.Target, attempt.Id));
     }
 
     /// <summary>

@@ -534,16 +534,16 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     {
         switch (_ownFencingCheck.OnReply(reply))
         {
-            case (ValueTuple<NodeId, FenceExecute>(var from, var request), var why):
-                if (why is null) OnFenceExecute(now, from, request, effects);
-                else effects.Send(from, new FenceExecuted(request.Id, FenceOutcome.Failed, Life: 0, why));
+            case (ValueTuple<NodeId, FenceExecute>(var from, var request), var objection):
+                if (objection is null) OnFenceExecute(now, from, request, effects);
+                else effects.Send(from, new FenceExecuted(request.Id, FenceOutcome.Failed, Life: 0, objection));
                 break;
-            case (FenceResult result, var why):
+            case (FenceResult result, var objection):
                 ReportResult(
-                    now, why is null ? result : result with { Outcome = FenceOutcome.Failed, Text = why }, effects);
+                    now, objection is null ? result : result with { Outcome = FenceOutcome.Failed, Text = objection }, effects);
                 break;
-            case (FenceNode request, { } why):
-                effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, why));
+            case (FenceNode request, { } objection):
+                effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, objection));
                 break;
             case (FenceNode request, null):
                 ExecuteFenceCommand(now, request, effects);

@@ -283,9 +283,9 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
         if (!_ledger.Learn(fact)) return;
         // A fact that only confirms the doubted one again starts no takeover. Each takeover raises the epoch, and a
         // node that keeps restarting must not use up the epochs.
-        var isRenewed = PeerVerifier.DoubtedFact is { } doubtedFact && doubtedFact.Node == fact.Node
+        var confirmsDoubtedFact = PeerVerifier.DoubtedFact is { } doubtedFact && doubtedFact.Node == fact.Node
             && doubtedFact.Life >= fact.Life;
-        var isHeld = !isRenewed && _takeover.TryHold(fact, View, configuration, effects);
+        var isHeld = !confirmsDoubtedFact && _takeover.TryHold(fact, View, configuration, effects);
         if (!isHeld) PersistFact(fact, effects);
         SendNotice(effects);
     }

@@ -171,7 +171,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 _monitoring.Step(input, effects);
                 break;
             case HeldTooLong { Held: AgentCall call } when _resources.FindByCallId(call.Id) is { } resource:
-                OnCallHeld(resource, call, effects);
+                OnCallHeldTooLong(resource, call, effects);
                 break;
             case NodeLeaving leaving:
                 OnNodeLeaving(leaving, effects);
@@ -186,7 +186,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 OnStorageChanged(changed, effects);
                 break;
             case CareChanged care:
-                ApplyCareAndResume(care, effects);
+                ApplyManagementStateAndResumeReporting(care, effects);
                 break;
             case FailuresRecalled recalled:
                 _resources.RestoreFailures(recalled, effects);
@@ -258,13 +258,13 @@ public sealed class Executor : IInstantiation, IDescribed
     }
 
     /// <summary>Applies the management state, and resumes the reports that a reconfiguration has suspended.</summary>
-    private void ApplyCareAndResume(CareChanged care, Effects effects)
+    private void ApplyManagementStateAndResumeReporting(CareChanged care, Effects effects)
     {
-        OnCareChanged(care, effects);
+        ApplyManagementState(care, effects);
         _resources.ResumeReporting(effects);
     }
 
-    private void OnCallHeld(LocalResource resource, AgentCall call, Effects effects)
+    private void OnCallHeldTooLong(LocalResource resource, AgentCall call, Effects effects)
     {
         _agentCalls.OnCallHeldTooLong(resource, call, effects);
         OnAgentIdle(resource, effects);
@@ -354,7 +354,7 @@ public sealed class Executor : IInstantiation, IDescribed
     }
 
     /// <summary>Applies a change of which resources are unmanaged or under maintenance.</summary>
-    private void OnCareChanged(CareChanged care, Effects effects)
+    private void ApplyManagementState(CareChanged care, Effects effects)
     {
         var previousCare = _resources.ManagementState;
         _resources.ApplyManagementState(care, effects);

@@ -301,11 +301,11 @@ internal sealed class LocalResource(
     }
 
     /// <summary>Marks the resource as an orphan, because the configuration no longer has it.</summary>
-    public void MarkAsOrphan(Dependencies dependencies, bool isReleased)
+    public void MarkAsOrphan(Dependencies dependencies, bool isLeftRunning)
     {
         Invariant.That(!IsOrphan);
         OrphanDependencies = dependencies;
-        IsLeftRunning = isReleased;
+        IsLeftRunning = isLeftRunning;
         _deferredRequest = null;
         PendingNotification = null;
         ResetForNewDefinition();

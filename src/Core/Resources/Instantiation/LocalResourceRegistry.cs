@@ -41,7 +41,7 @@ internal abstract class LocalResourceRegistry
         Self = self;
         ManagementState = new CareChanged(
             [.. configuration.Groups.Select(group => group.IsLookedAfter)], configuration.Properties.MaintenanceMode);
-        BuildIndex(configuration, (member, _, isUnprobed) => Create(member, isUnprobed));
+        BuildIndex(configuration, (member, _, isProbingDisabled) => Create(member, isProbingDisabled));
     }
 
     public ClusterConfiguration Configuration { get; private set; }
@@ -163,11 +163,11 @@ internal abstract class LocalResourceRegistry
                 successor is not null || (record.IsManaged && !Configuration.Properties.MaintenanceMode);
             if (resource is null && mustBeTracked)
             {
-                resource = Create(record.ToResource(), isUnprobed: false);
+                resource = Create(record.ToResource(), isProbingDisabled: false);
                 _orphans.Add(record.Resource, resource);
                 successor ??= FindReplacement(record.Dependencies, created);
                 if (successor is { IsProbingDisabled: false }) successor.BecomeSuccessorOf(resource);
-                resource.MarkAsOrphan(record.Dependencies, isReleased: false);
+                resource.MarkAsOrphan(record.Dependencies, isLeftRunning: false);
             }
 
             if (resource is null) RememberLeftRunning(record);
@@ -253,7 +253,7 @@ internal abstract class LocalResourceRegistry
             .ToArray();
         foreach (var (resource, _) in deleted) _orphans.Add(resource.Definition.Id, resource);
         ManagementState = CarryOverManagementState(next, renamed);
-        BuildIndex(next, (member, group, isUnprobed) => GetOrCreateResource(member, group, isUnprobed, effects));
+        BuildIndex(next, (member, group, isProbingDisabled) => GetOrCreateResource(member, group, isProbingDisabled, effects));
 
         // Link each deleted resource to its successor: the renamed resource, or else a new one with the same
         // dependents.
@@ -389,34 +389,34 @@ internal abstract class LocalResourceRegistry
     /// Returns the local resource for a definition of the next configuration: the existing one, an orphan with that id,
     /// or a new one.
     /// </summary>
-    private LocalResource GetOrCreateResource(Resource next, ResourceGroup group, bool isUnprobed, Effects effects)
+    private LocalResource GetOrCreateResource(Resource next, ResourceGroup group, bool isProbingDisabled, Effects effects)
     {
         if (Find(next.Id) is { } existing)
         {
             // An administrator may have started or stopped anything under maintenance.
             if (GetGroup(existing.Definition.Index).IsUnderMaintenance && !group.IsUnderMaintenance)
                 existing.RequestProbe();
-            existing.Reconfigure(next, isUnprobed, effects);
+            existing.Reconfigure(next, isProbingDisabled, effects);
             return existing;
         }
 
         if (_orphans.Remove(next.Id, out var orphan))
         {
-            orphan.Reconfigure(next, isUnprobed, effects);
+            orphan.Reconfigure(next, isProbingDisabled, effects);
             return orphan;
         }
 
         // A resource of that name may have been on its way here when it was deleted.
-        var created = Create(next, isUnprobed);
+        var created = Create(next, isProbingDisabled);
         created.SuspectMigration();
         created.IsNewSinceOrphans = _orphans.Count > 0;
         if (_leftRunning.Remove(next.Id, out var released)) created.Restore(released);
         return created;
     }
 
-    private LocalResource Create(Resource definition, bool isUnprobed)
+    private LocalResource Create(Resource definition, bool isProbingDisabled)
     {
-        var resource = new LocalResource(definition, Self, _nextNumber, isUnprobed, () => UnixTimeSeconds);
+        var resource = new LocalResource(definition, Self, _nextNumber, isProbingDisabled, () => UnixTimeSeconds);
         _nextNumber++;
         _byNumber.Add(resource.Number, resource);
         return resource;
@@ -434,10 +434,10 @@ internal abstract class LocalResourceRegistry
         var groupOf = new int[next.Resources.Count];
         foreach (var group in next.Groups)
         {
-            var isUnprobed = next.UnprobedBy(group).Contains(Self);
+            var isProbingDisabled = next.UnprobedBy(group).Contains(Self);
             foreach (var member in group.Members)
             {
-                all[member.Index] = getResource(member, group, isUnprobed);
+                all[member.Index] = getResource(member, group, isProbingDisabled);
                 groupOf[member.Index] = group.Index;
             }
         }

@@ -102,9 +102,9 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     {
         // Idle: nothing is active, and nothing can start. A held ticket is never idle, because a start may be queued.
         var idle = _leases.Where(each => each.State != LeaseState.Held).Select(each => each.Ticket)
-            .Where(AreAllResourcesStopped);
+            .Where(IsTicketUnused);
         // Stopped: nothing is active, whether the ticket is held or not. This is reported only while the node leaves.
-        var stopped = isLeaving ? _leases.Select(each => each.Ticket).Where(AreAllResourcesStopped) : [];
+        var stopped = isLeaving ? _leases.Select(each => each.Ticket).Where(IsTicketUnused) : [];
         // Running: a resource runs although this node has yet to learn whether its site has the lease (Pending).
         var running = _leases.Where(each => each.State == LeaseState.Pending).Select(each => each.Ticket)
             .Where(ticket => _bindings.Any(each => each.Ticket == ticket && IsRunning(each)));
@@ -135,7 +135,7 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
         }
     }
 
-    private bool AreAllResourcesStopped(string ticket) =>
+    private bool IsTicketUnused(string ticket) =>
         _bindings.All(each => each.Ticket != ticket || FindActiveResource(each) is null);
 
     private bool IsRunning(TicketBinding binding) => FindResource(binding)?.State is { } state

@@ -14,12 +14,12 @@ internal static class MonitorResultHandler
         var health = resource.Health;
         // The generation grows with each change of the resource's state. If this result leaves it unchanged, the
         // resource goes on as before, so the monitor is scheduled again.
-        var generation = resource.Generation;
+        var generationBefore = resource.Generation;
         var isRunning = AgentVerdict.IsRunning(reply);
         if (isRunning && resource.GetObservedState(reply) != resource.State)
         {
             OnWrongRole(resources, resource, reply, effects);
-            if (resource.Generation == generation) resource.Monitors.ScheduleNextRun(effects);
+            if (resource.Generation == generationBefore) resource.Monitors.ScheduleNextRun(effects);
             return;
         }
 
@@ -39,7 +39,7 @@ internal static class MonitorResultHandler
         if (concern is not null && (exceedsTolerance || isConclusive))
             ApplyMonitorFailure(
                 resources, resource, concern, FailedAction.FromReply(AgentAction.Monitor, reply), ban, effects);
-        if (resource.Generation == generation) resource.Monitors.ScheduleNextRun(effects);
+        if (resource.Generation == generationBefore) resource.Monitors.ScheduleNextRun(effects);
     }
 
     /// <summary>
@@ -57,23 +57,23 @@ internal static class MonitorResultHandler
     /// <param name="resources">The resources of this node.</param>
     /// <param name="resource">The running resource that has failed.</param>
     /// <param name="reason">Why it has failed, as text.</param>
-    /// <param name="failed">The failed monitor call; null if something else, such as a health report, found it.</param>
+    /// <param name="failedAction">The failed monitor call; null if something else, such as a health report, found it.</param>
     /// <param name="ban">Where the failure forbids the resource to run.</param>
     /// <param name="effects">Receives the reports and timers.</param>
     public static void ApplyMonitorFailure(
-        LocalResources resources, LocalResource resource, string reason, FailedAction? failed, ResourceBan ban,
+        LocalResources resources, LocalResource resource, string reason, FailedAction? failedAction, ResourceBan ban,
         Effects effects)
     {
         Invariant.That(resource.State.IsRunning());
-        Invariant.That(failed is null or { Action: AgentAction.Monitor });
+        Invariant.That(failedAction is null or { Action: AgentAction.Monitor });
         var onFail = resource.Definition.OnFail.Monitor;
         if (onFail == OnFail.Ignore)
         {
-            resource.RecordError(reason, failed, ResourceBan.None);
+            resource.RecordError(reason, failedAction, ResourceBan.None);
             return;
         }
 
-        resource.RecordFailure(reason, failed, ban, effects);
+        resource.RecordFailure(reason, failedAction, ban, effects);
         // With on-fail=demote the instance stays Promoted for now and only reports its failure, because the
         // coordinator must stop what depends on the promoted role before it orders the demotion.
         if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted)

@@ -114,7 +114,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
             health.PendingFailure = null;
             effects.Raise(failure with { Resource = resource.Definition.Index });
             var ban = failure.LeavesNode ? ResourceBan.Here : ResourceBan.None;
-            MonitorResultHandler.ApplyMonitorFailure(resources, resource, failure.Reason, failed: null, ban, effects);
+            MonitorResultHandler.ApplyMonitorFailure(resources, resource, failure.Reason, failedAction: null, ban, effects);
             autonomousStops.Advance(effects);
         }
 
@@ -201,8 +201,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         Invariant.That(resource.StartFencingToken <= resource.FencingToken);
         // A report may name its instance by fencing token (zero if it does not). A token below the one with which the
         // running instance was started belongs to an earlier instance. Health is null while no instance runs.
-        var isReplaced = report.Token != 0 && report.Token < resource.StartFencingToken;
-        if (isReplaced || resource.Health is not { } health) return HealthOutcome.NotRunning;
+        var isAboutEarlierInstance = report.Token != 0 && report.Token < resource.StartFencingToken;
+        if (isAboutEarlierInstance || resource.Health is not { } health) return HealthOutcome.NotRunning;
         if (report.Instance is { } reportedInstance && reportedInstance != health.InstanceNumber)
             return HealthOutcome.NotRunning;
         var line = string.Concat(report.Reason.Select(static each => char.IsControl(each) ? ' ' : each));

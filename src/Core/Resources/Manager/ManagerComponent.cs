@@ -31,12 +31,12 @@ internal sealed class ManagerComponent : IComponent
     private readonly ClockComparison _clockComparison;
     private readonly ClusterOverview _overview;
     private readonly RemovalForecast _removalForecast;
-    private readonly ReportRouter _reportIntake;
+    private readonly ReportRouter _reportRouter;
     private readonly QuorumLossHandler _quorumLoss;
     private readonly LeaveCommandHandler _leaveCommands;
     private readonly RecoveryReadiness _readiness;
     private readonly SurvivalSurvey _survivalSurvey;
-    private readonly SurvivalRequestHandler _survivalCalls;
+    private readonly SurvivalRequestHandler _survivalRequests;
     private readonly LocalDiskMonitor _localDisk = new();
 
     public ManagerComponent(ClusterConfiguration configuration, NodeId self)
@@ -48,12 +48,12 @@ internal sealed class ManagerComponent : IComponent
         _clockComparison = new ClockComparison(_view);
         _overview = new ClusterOverview(_view, _coordinator);
         _removalForecast = new RemovalForecast(_overview, _decisions);
-        _reportIntake = new ReportRouter(_view, _decisions, _coordinator, _overview);
+        _reportRouter = new ReportRouter(_view, _decisions, _coordinator, _overview);
         _quorumLoss = new QuorumLossHandler(_view);
         _leaveCommands = new LeaveCommandHandler(_view, _coordinator);
         _readiness = new RecoveryReadiness(_view);
         _survivalSurvey = new SurvivalSurvey(_view, _coordinator, _decisions, _readiness);
-        _survivalCalls = new SurvivalRequestHandler(_view);
+        _survivalRequests = new SurvivalRequestHandler(_view);
     }
 
     public ManagerView View => _view;
@@ -148,7 +148,7 @@ internal sealed class ManagerComponent : IComponent
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
             case ActionsRevoked or OrphanReport or ConfinedNodes or WitnessClaimants or ProbesBegun:
-                _reportIntake.Step(input, effects);
+                _reportRouter.Step(input, effects);
                 break;
             case OperatorCommand or OrderGiven or AwaitSettled or StopCluster or RemovalLeaveWanted:
             case OperatorRequestDone or ClusterSettled or ForwardAgainDue or CommandOverdue or MoveOutcome:
@@ -225,7 +225,7 @@ internal sealed class ManagerComponent : IComponent
                 _overview.RequestReports(effects);
                 break;
             case GetSurvival or SurvivalReport or SurvivalOverdue or SurvivalPollDue:
-                _survivalCalls.Step(input, effects);
+                _survivalRequests.Step(input, effects);
                 break;
             case SurvivalWanted wanted:
                 _survivalSurvey.OnQuery(input.Now, input.From, wanted, effects);
@@ -347,7 +347,7 @@ internal sealed class ManagerComponent : IComponent
         // Resource management treats the remote nodes as members of the view.
         ApplyQuorum(input.Now, decided.WithRemotes(), effects);
         _readiness.Step(input, effects);
-        _survivalCalls.Step(input, effects);
+        _survivalRequests.Step(input, effects);
     }
 
     /// <summary>Passes a quorum decision, and the new view that it may bring, to the parts that use them.</summary>

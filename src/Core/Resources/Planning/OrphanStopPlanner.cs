@@ -172,9 +172,9 @@ internal sealed class OrphanStopPlanner
         var table = _situation.Table;
         var idle = table.In(resource, ResourceState.Stopped);
         // A user that needed the orphan only in its promoted role is out of the way once it is demoted.
-        var waitsForPromotion = _usersToEnd.Contains(new ResourceRole(resource, IsPromoted: true).Index)
+        var needsOnlyDemotion = _usersToEnd.Contains(new ResourceRole(resource, IsPromoted: true).Index)
             && !_usersToEnd.Contains(new ResourceRole(resource).Index);
-        if (waitsForPromotion) idle |= table.In(resource, ResourceState.Started);
+        if (needsOnlyDemotion) idle |= table.In(resource, ResourceState.Started);
         var isIdleOnAllMembers = idle.Contains(_situation.Members);
         if (isIdleOnAllMembers) return false;
         var group = SchedulerModel.GetOrCreate(_situation.Configuration).GroupOf(resource);

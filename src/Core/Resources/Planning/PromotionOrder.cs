@@ -39,9 +39,9 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
         // A stop that a promotion waits for may be absent from the actions and still come: it is deferred, or its node
         // is to be fenced or is lost. Such a node gets no stop; its instance ends when the node is powered off.
         var nodesAwaitingFencing = plan.Fence | (plan.NotKnownOff - plan.SparedNodes);
-        var awaitsNodes = hasDeferredSteps || !nodesAwaitingFencing.IsEmpty;
+        var mayAwaitUnsentStop = hasDeferredSteps || !nodesAwaitingFencing.IsEmpty;
         for (var i = actions.Count - 1; i >= 0; i--)
-            if (MustAlwaysWait(actions[i], awaitsNodes))
+            if (MustAlwaysWait(actions[i], mayAwaitUnsentStop))
                 actions.RemoveAt(i);
 
         // Only the steps that are left count as progress, or a stop could wait for the promotion that waits for it
@@ -54,10 +54,10 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     }
 
     /// <summary>Whether the step must wait even if no other step makes progress.</summary>
-    private bool MustAlwaysWait(PlannedAction step, bool awaitsNodes)
+    private bool MustAlwaysWait(PlannedAction step, bool mayAwaitUnsentStop)
     {
         if (WaitsForPrimaryShutdown(step) || HasActiveRival(step)) return true;
-        if (awaitsNodes && WaitsForStop(step)) return true;
+        if (mayAwaitUnsentStop && WaitsForStop(step)) return true;
         // A replica keeps running until the primary on a node to be fenced is off.
         return GetPrecedingDemotions(step).Overlaps(plan.Fence);
     }
@@ -195,11 +195,11 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     /// </summary>
     private bool HasRelatedProgress(int resource, int rank)
     {
-        var related = model.ComponentByResource[resource];
+        var component = model.ComponentByResource[resource];
         foreach (var other in plan.Actions)
-            if (model.ComponentByResource[other.Resource] == related && GetWaitRank(other) < rank)
+            if (model.ComponentByResource[other.Resource] == component && GetWaitRank(other) < rank)
                 return true;
-        foreach (var group in model.GroupsByComponent[related])
+        foreach (var group in model.GroupsByComponent[component])
         {
             if (PlacementLock.MustWaitForLock(group, _situation)) return true;
             foreach (var member in group.Members)

@@ -37,7 +37,7 @@ internal sealed class ScheduleExecutor
 
     private readonly Plan _plan;
     private readonly SchedulerModel _model;
-    private readonly StepGuard _rules;
+    private readonly StepGuard _stepGuard;
     private readonly StepTracker _steps;
     private readonly PromotionOrder _promotionOrder;
 
@@ -68,11 +68,11 @@ internal sealed class ScheduleExecutor
         _situation = situation;
         _plan = plan;
         _model = SchedulerModel.GetOrCreate(situation.Configuration);
-        _rules = new StepGuard(_model, situation, plan);
+        _stepGuard = new StepGuard(_model, situation, plan);
         _steps = new StepTracker(_model);
         _promotionOrder = new PromotionOrder(_model, _steps, plan);
         _isUnderWay = step => _situation.UnderWay(step.Resource, step.Node) is not null;
-        _mustWait = step => !MayOrder(step);
+        _mustWait = step => !TryAdmitStep(step);
         _hasUnscheduledAction = new bool[_model.ComponentByResource.Length];
         _unprobedCounts = new int[_model.ComponentByResource.Length];
     }
@@ -90,7 +90,7 @@ internal sealed class ScheduleExecutor
         Invariant.That(ReferenceEquals(situation.Configuration, _situation.Configuration));
         _situation = situation;
         _awaitsProbes = LastTargets.AreProvisional(situation);
-        _rules.BeginPlan(situation);
+        _stepGuard.BeginPlan(situation);
         // Most reports change nothing that a schedule depends on. Even under faults, two plans in three reuse it.
         var input = new PlanningInput(_model, situation, _plan.Losses);
         if (_schedule is null || !_schedule.Input.IsSameAs(input))
@@ -227,7 +227,7 @@ internal sealed class ScheduleExecutor
 
     /// <summary>The members on which an action for the resource has been ordered, or is under way.</summary>
     private NodeSet GetBusyNodes(int resource) =>
-        _rules.GetPendingNodes(resource) | (_situation.Table.ChangingOn(resource) & _situation.Members);
+        _stepGuard.GetPendingNodes(resource) | (_situation.Table.ChangingOn(resource) & _situation.Members);
 
     /// <summary>
     /// Whether a state change may make further steps due. Most reports say only that an action has begun, or that one
@@ -263,7 +263,7 @@ internal sealed class ScheduleExecutor
             // Without a backlog the count is 0, which ends the loop, because a wider window would add nothing.
             var candidateCount = _hasBacklog ? _plan.Actions.Count(each => !_isUnderWay(each)) : 0;
             LiveMigration.AdjustActions(_plan.Actions, _situation, _steps);
-            _rules.BeginBatch();
+            _stepGuard.BeginBatch();
             _plan.Actions.RemoveAll(_mustWait);
             if (_steps.HasOpenStops) _model.Restarts.RemoveDelayedStarts(_plan.Actions, _model, _situation);
             _promotionOrder.RemoveWaitingActions(_situation, hasDeferredSteps: _awaitsProbes || _hasBacklog);
@@ -300,11 +300,11 @@ internal sealed class ScheduleExecutor
     }
 
     /// <summary>Whether the step may be sent now. If so, it counts against the steps that are checked later.</summary>
-    private bool MayOrder(in PlannedAction step)
+    private bool TryAdmitStep(in PlannedAction step)
     {
-        var related = _model.ComponentByResource[step.Resource];
-        Invariant.That(related <= step.Resource);
-        if (_hasUnscheduledAction[related] || PlacementLock.MustWaitForLock(_model.GroupOf(step.Resource), _situation))
+        var component = _model.ComponentByResource[step.Resource];
+        Invariant.That(component <= step.Resource);
+        if (_hasUnscheduledAction[component] || PlacementLock.MustWaitForLock(_model.GroupOf(step.Resource), _situation))
             return false;
         // While the targets are provisional, only a group that has been placed before may start.
         if (step.Action == AgentAction.Start && _awaitsProbes
@@ -312,8 +312,8 @@ internal sealed class ScheduleExecutor
         // A related resource that is not probed yet counts as stopped, so the schedule may stop its healthy dependents.
         // The probe may find it running after all, so a step on a healthy resource waits for the probe.
         var isHealthy = _situation.Table[step.Node, step.Resource].State.IsRunning();
-        var awaitsProbe = isHealthy && (_unprobedCounts[related] > 0 || MakesRoomForUnprobed(step));
-        return !awaitsProbe && _rules.TryAdmit(step);
+        var awaitsProbe = isHealthy && (_unprobedCounts[component] > 0 || MakesRoomForUnprobed(step));
+        return !awaitsProbe && _stepGuard.TryAdmit(step);
     }
 
     /// <summary>
@@ -426,7 +426,7 @@ internal sealed class ScheduleExecutor
         var unknown = table.In(resource, ResourceState.Unknown) & _situation.Members;
         if (!unknown.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForProbe, unknown, resource);
         var toFence =
-            _plan.Fence.Overlaps(_situation.Members) ? _rules.GetPossiblyActiveNodes(resource) & _plan.Fence : default;
+            _plan.Fence.Overlaps(_situation.Members) ? _stepGuard.GetPossiblyActiveNodes(resource) & _plan.Fence : default;
         if (!toFence.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForFencing, toFence, resource);
         var blocked = GetMembersDemanding(resource, OnFail.Block);
         if (!blocked.IsEmpty) return CreateFailureObstacle(ObstacleKind.Blocked, blocked, resource);
@@ -453,14 +453,14 @@ internal sealed class ScheduleExecutor
     /// <summary>Returns the lost nodes that a step of the resource waits for, directly or via a prerequisite.</summary>
     private NodeSet GetBlockingLostNodes(int resource)
     {
-        var own = _rules.GetBlockingLostNodes(resource);
-        var related = _rules.GetRelatedBlockingLostNodes(resource);
+        var own = _stepGuard.GetBlockingLostNodes(resource);
+        var related = _stepGuard.GetRelatedBlockingLostNodes(resource);
         if (!own.IsEmpty || related.IsEmpty || !GetBusyNodes(resource).IsEmpty) return own;
         // Lost nodes hold back only a related resource. They count for this one too if an order makes its start or
         // promotion wait for a resource on which nothing is under way.
         foreach (var action in (ReadOnlySpan<AgentAction>)[AgentAction.Start, AgentAction.Promote])
             foreach (var node in GetNodesAwaiting(action, resource))
-                if (_rules.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait
+                if (_stepGuard.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait
                     && GetBusyNodes(wait.Other.Resource).IsEmpty)
                     return related;
         return NodeSet.Empty;
@@ -474,7 +474,7 @@ internal sealed class ScheduleExecutor
         foreach (var action in (ReadOnlySpan<AgentAction>)
             [AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote])
             foreach (var node in GetNodesAwaiting(action, resource))
-                if (_rules.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait
+                if (_stepGuard.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait
                     && IsIdle(_model.GroupOf(wait.Other.Resource))
                     && !_hasUnscheduledAction[_model.ComponentByResource[resource]])
                     return wait;

@@ -23,7 +23,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     // The lost nodes that hold back any resource of a set that constraints connect, at the set's lowest resource index.
     private readonly NodeSet[] _relatedBlockingLostNodes = new NodeSet[model.ComponentByResource.Length];
 
-    private readonly CapacityTracker _load = new();
+    private readonly CapacityTracker _capacity = new();
 
     // For clones: the nodes admitted in the current batch, at the index that GetAdmittedIndex returns. Null until the
     // batch admits such a step.
@@ -48,7 +48,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     {
         _admitted = null;
         _admittedInstanceStarts = null;
-        _load.Clear();
+        _capacity.Clear();
         Orders.BeginBatch();
     }
 
@@ -78,7 +78,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
             (AgentAction.Start, ResourceState.Stopped) => IsAllowedByGroupOrder(resource, node, action)
                 && !HasAntiColocatedResource(resource, node)
                 && !WaitsForSiblingStart(model.GroupOf(resource), node)
-                && _load.HasCapacityFor(step, situation)
+                && _capacity.HasCapacityFor(step, situation)
                 && TryReserveInstance(resource, node, definition.MaxActive, GetPossiblyActiveNodes(resource))
                 && TryReserveNodeSlot(model.GroupOf(resource), node),
             // Promote one instance at a time. Galera's first primary sets the others' scores before its promotion ends,
@@ -96,7 +96,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
             (AgentAction.Demote, ResourceState.Promoted) => true,
             (AgentAction.Demote, ResourceState.Failed) => situation.Table[node, resource].IsFailedPrimary,
             (AgentAction.Expect, ResourceState.Stopped) or (AgentAction.MigrateFrom, ResourceState.Expected) =>
-                !HasAntiColocatedResource(resource, node) && _load.HasCapacityFor(step, situation)
+                !HasAntiColocatedResource(resource, node) && _capacity.HasCapacityFor(step, situation)
                 && TryReserveInstance(
                     resource, node, definition.MaxActive, GetPossiblyActiveNodes(resource) - GetMigrationSource(step)),
             (AgentAction.MigrateTo, ResourceState.Started) => step.Peer is { } target
@@ -108,7 +108,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
                 TryReserveInstance(resource, node, maxInstances: 1, GetPossibleMigrationSources(resource)),
             _ => false,
         };
-        if (isAllowed && action is AgentAction.Start or AgentAction.Expect) _load.Reserve(definition, node);
+        if (isAllowed && action is AgentAction.Start or AgentAction.Expect) _capacity.Reserve(definition, node);
         if (isAllowed) Orders.RecordAdmittedStep(step);
         return isAllowed;
     }

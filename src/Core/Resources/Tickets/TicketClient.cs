@@ -315,8 +315,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         if (duty == TicketDuty.Watch || _hasEndedLessee) return TicketAction.Query;
         var state = GetLeaseStateAt(now);
         var isRenewalDue = Lease.Until - now <= Ticket.Expire - Ticket.RenewalFreq;
-        var renewal = isRenewalDue ? TicketAction.Renew : TicketAction.Query;
-        if (state == LeaseState.Held) return renewal;
+        var renewOrQuery = isRenewalDue ? TicketAction.Renew : TicketAction.Query;
+        if (state == LeaseState.Held) return renewOrQuery;
         // The holder goes first, then the site that the term names, then the others in their configured order.
         var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
         if (Term.IsGrant && _vacantRounds > RoundsPerRank * rank && ShouldAcquire()) return TicketAction.Acquire;
@@ -324,7 +324,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         if (duty == TicketDuty.Release
             && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(Term)))
             return TicketAction.Release;
-        return state == LeaseState.Draining && duty == TicketDuty.Keep ? renewal : TicketAction.Query;
+        return state == LeaseState.Draining && duty == TicketDuty.Keep ? renewOrQuery : TicketAction.Query;
     }
 
     /// <summary>

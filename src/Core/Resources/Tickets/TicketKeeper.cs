@@ -43,7 +43,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private QuorumDecided? _quorumDecision;
 
     // Tracks which of the absent nodes are known off.
-    private readonly AbsentNodeTracker _standings = new();
+    private readonly AbsentNodeTracker _absentNodes = new();
     private NodeSet _detached;
 
     // The ids of the tickets that the resource manager of this node last reported as idle, running and stopped.
@@ -207,13 +207,13 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
     private void OnViewDecided(QuorumDecided decided)
     {
-        _standings.OnView(decided.View);
+        _absentNodes.OnView(decided.View);
         OnQuorumDecided(decided.WithRemotes());
     }
 
     private void OnFencingChanged(FencingChanged changed)
     {
-        _standings.OnReport(changed.Standings);
+        _absentNodes.OnReport(changed.Standings);
         _detached = changed.Detached.Nodes;
     }
 
@@ -264,7 +264,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         if (_quorumDecision?.View is not { Level: >= FeatureLevel.TicketLessees } view) return;
         if (!_tickets.TrueForAll(each => _stoppedTicketIds.Contains(each.Id))) return;
         var others = cluster.AllNodes - self;
-        var off = _standings.Current.Off;
+        var off = _absentNodes.Current.Off;
         var areAllOthersOff = off.Contains(others);
         if (!areAllOthersOff || MayAnyHaveLeaseWhileOff(others)) return;
         var ended = _tickets
@@ -485,7 +485,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private NodeSet GetUndrainedNodes(SiteTicket ticket)
     {
         var nodes = cluster.AllNodes - ticket.DrainedNodes;
-        nodes -= _standings.Current.Off;
+        nodes -= _absentNodes.Current.Off;
         return _idleTicketIds.Contains(ticket.Id) ? nodes - self : nodes;
     }
 }

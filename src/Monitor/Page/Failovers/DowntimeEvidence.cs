@@ -103,13 +103,13 @@ internal sealed class DowntimeEvidence(Snapshot snapshot, bool hadObservationGap
         var source = downtime.Source;
         // DiscoveredAt is set only for a downtime that began unobserved. A cause cannot be later than the discovery of
         // such a downtime, or than the end of any other.
-        var latest = (downtime.DiscoveredAt ?? downtime.Until) + TimestampPrecision;
-        if (NodeHistory.WasFenced(snapshot, source, downtime.From.UtcTicks, latest.UtcTicks))
+        var latestCauseTime = (downtime.DiscoveredAt ?? downtime.Until) + TimestampPrecision;
+        if (NodeHistory.WasFenced(snapshot, source, downtime.From.UtcTicks, latestCauseTime.UtcTicks))
             return $"{source} was fenced";
         // If the downtime began unobserved, a stop need not be its cause: it may only have cleaned up afterwards.
         if (downtime.DiscoveredAt is not null) return "";
         var stop = GetActionsSince(service, source, downtime.From - 2 * TimestampPrecision)
-            .FirstOrDefault(each => IsStop(each) && TimeOf(each) <= latest);
+            .FirstOrDefault(each => IsStop(each) && TimeOf(each) <= latestCauseTime);
         return stop?.Reason ?? "";
     }
 

@@ -20,16 +20,16 @@ internal sealed class OverviewSection(Assessment cluster)
 
     private Html RenderFindings()
     {
-        var all = cluster.Findings;
+        var findings = cluster.Findings;
         Html collapsedFindings = $"""
-            <details><summary>{all.Length - ShownFindings} more</summary>
-            <ul>{Html.Each(all.Take(ShownFindings..MaxFindings), RenderFinding)}</ul>
-            {Html.If(all.Length > MaxFindings, $"<p><code>ocf status</code> lists the rest.</p>")}</details>
+            <details><summary>{findings.Length - ShownFindings} more</summary>
+            <ul>{Html.Each(findings.Take(ShownFindings..MaxFindings), RenderFinding)}</ul>
+            {Html.If(findings.Length > MaxFindings, $"<p><code>ocf status</code> lists the rest.</p>")}</details>
             """;
-        var firstFindings = Html.Each(all.Take(ShownFindings), RenderFinding);
-        return Html.If(all.Length > 0, $"""
+        var firstFindings = Html.Each(findings.Take(ShownFindings), RenderFinding);
+        return Html.If(findings.Length > 0, $"""
             <section id="findings" class="{cluster.Health}"><h2>Needs attention</h2>
-            <ul>{firstFindings}</ul>{Html.If(all.Length > ShownFindings, collapsedFindings)}</section>
+            <ul>{firstFindings}</ul>{Html.If(findings.Length > ShownFindings, collapsedFindings)}</section>
             """);
     }
 
@@ -74,38 +74,38 @@ internal sealed class OverviewSection(Assessment cluster)
 
     private Html RenderResourcesTile()
     {
-        var all = cluster.Resources;
-        if (all.Length == 0) return RenderTile("resources", "Resources", HealthLevel.Inactive, "none", "configured");
+        var resources = cluster.Resources;
+        if (resources.Length == 0) return RenderTile("resources", "Resources", HealthLevel.Inactive, "none", "configured");
         // The health levels are ordered by severity, so a level above Ok is a problem.
-        var runningUnhealthy = all.Count(each => each.Level > HealthLevel.Ok && each.Resource.RunsOn.Any());
-        var disabled = all.Count(each => each.Level == HealthLevel.Inactive);
-        var running = all.Count(each => each.Resource.RunsOn.Any());
+        var runningUnhealthy = resources.Count(each => each.Level > HealthLevel.Ok && each.Resource.RunsOn.Any());
+        var disabled = resources.Count(each => each.Level == HealthLevel.Inactive);
+        var running = resources.Count(each => each.Resource.RunsOn.Any());
         var note = "running";
         if (runningUnhealthy > 0) note = $"running, {runningUnhealthy:N0} to check";
         else if (disabled > 0) note = $"running, {disabled:N0} more idle";
-        var worstLevel = all[0].Level; // The resources are sorted worst first.
-        return RenderTile("resources", "Resources", worstLevel, $"{running:N0} of {all.Length - disabled:N0}", note);
+        var worstLevel = resources[0].Level; // The resources are sorted worst first.
+        return RenderTile("resources", "Resources", worstLevel, $"{running:N0} of {resources.Length - disabled:N0}", note);
     }
 
     private Html RenderFencingTile()
     {
-        HealthLevel[] devices = [.. cluster.Status.Details.Devices.Select(Assessment.LevelOf)];
+        HealthLevel[] deviceLevels = [.. cluster.Status.Details.Devices.Select(Assessment.LevelOf)];
         if (cluster.Snapshot.Inventory is { IsFencingEnabled: false })
             return RenderTile("fencing", "Fence devices", HealthLevel.Warning, "disabled", "no node is fenced");
-        if (devices.Length == 0)
+        if (deviceLevels.Length == 0)
             return RenderTile("fencing", "Fence devices", HealthLevel.Inactive, "none", "reported");
-        var usable = devices.Count(each => each == HealthLevel.Ok);
-        return RenderTile("fencing", "Fence devices", devices.Max(), $"{usable} of {devices.Length}", "usable");
+        var usable = deviceLevels.Count(each => each == HealthLevel.Ok);
+        return RenderTile("fencing", "Fence devices", deviceLevels.Max(), $"{usable} of {deviceLevels.Length}", "usable");
     }
 
     /// <summary>Renders the forecast of whether all services would survive the failure of any one node.</summary>
     private Html RenderSurvivalTile()
     {
-        var all = cluster.Survival;
-        var criticalNodes = all.Count(each => each.Verdict == SurvivalVerdict.Outage);
+        var forecasts = cluster.Survival;
+        var criticalNodes = forecasts.Count(each => each.Verdict == SurvivalVerdict.Outage);
         if (criticalNodes > 0)
             return SurvivalTile(HealthLevel.Warning, "at risk", $"{Count(criticalNodes, "node")} must not fail");
-        if (all.Length > 0 && all.All(each => each.Verdict == SurvivalVerdict.Survives))
+        if (forecasts.Length > 0 && forecasts.All(each => each.Verdict == SurvivalVerdict.Survives))
             return SurvivalTile(HealthLevel.Ok, "covered", "any one node may fail");
         return SurvivalTile(HealthLevel.Unknown, "unknown", "no forecast now");
 

@@ -49,13 +49,13 @@ internal sealed unsafe class CfgHandle(nint onShutdown) : NodeHandle
         var isReachable = node == nodes.Self || peer?.Condition is PeerCondition.Alive or PeerCondition.Suspect;
         var status =
             new CfgNodeStatus { Version = version, Id = NodeList.ToCorosyncId(node.Number), IsReachable = isReachable };
-        foreach (var (ring, address) in configured[node.Number].Addresses.Index())
+        foreach (var (networkIndex, address) in configured[node.Number].Addresses.Index())
         {
             // The local node has no peer entry, so all its links count as connected.
-            var isNetworkDown = peer?.Networks.ElementAtOrDefault(ring)?.Condition == NetworkCondition.Down;
+            var isNetworkDown = peer?.Networks.ElementAtOrDefault(networkIndex)?.Condition == NetworkCondition.Down;
             var isConnected = isReachable && !isNetworkDown;
-            var localAddress = configured[nodes.Self.Number].Addresses[ring];
-            status.Links[ring] = new CfgLink(isConnected, localAddress, address);
+            var localAddress = configured[nodes.Self.Number].Addresses[networkIndex];
+            status.Links[networkIndex] = new CfgLink(isConnected, localAddress, address);
         }
 
         return status;

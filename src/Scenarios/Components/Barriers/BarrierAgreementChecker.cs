@@ -28,9 +28,9 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
     protected override string? DescribeAwaitedAnswer(Party client) =>
         client.ArrivalText is null ? null : "its release or timeout";
 
-    protected override string? CheckMessage(Party client, Message what)
+    protected override string? CheckMessage(Party client, Message exchanged)
     {
-        switch (what)
+        switch (exchanged)
         {
             case EnterBarrier { Arrival.Text: var text }:
                 client.ArrivalText = text;
@@ -55,7 +55,7 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
                     return $"is told that a loss has broken '{client.Rules.Barrier}', which is to shrink or wait";
                 if (response.Outcome != BarrierOutcome.Released) return null;
                 return response.Parties.Any(party => (party.Id, party.Text) == arrival)
-                    ? Judge(client.Rules, response)
+                    ? CheckRelease(client.Rules, response)
                     : "passes with a generation that it has not entered";
             default:
                 return null;
@@ -63,7 +63,7 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
     }
 
     /// <summary>Checks that a release lists only parties that have entered, and all that the rules demand.</summary>
-    private string? Judge(JoinBarrier rules, BarrierTold released)
+    private string? CheckRelease(JoinBarrier rules, BarrierTold released)
     {
         foreach (var (id, node, text) in released.Parties)
             if (!_entered.Contains((id, text))

@@ -47,17 +47,17 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
         return dueEvents.FirstOrDefault();
     }
 
-    protected override string? CheckMessage(User client, Message what)
+    protected override string? CheckMessage(User client, Message exchanged)
     {
         // The message is a new request of the client, or else the answer to its pending request.
         var request = client.PendingRequest;
-        client.PendingRequest = what as ClientRequest;
+        client.PendingRequest = exchanged as ClientRequest;
         // A successful change returns a number: that of the published event, or the position of the cursor.
-        var resultNumber = what is StateChanged { Result: (StateOutcome.Done, var returnedNumber, _) }
+        var resultNumber = exchanged is StateChanged { Result: (StateOutcome.Done, var returnedNumber, _) }
             ? returnedNumber
             : default(ulong?);
-        if (what is PublishEvent update) _published[update.Text] = update;
-        if (what is UseTopic open) client.AcknowledgedPosition = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
+        if (exchanged is PublishEvent update) _published[update.Text] = update;
+        if (exchanged is UseTopic open) client.AcknowledgedPosition = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
         switch (request)
         {
             case PublishEvent publish when resultNumber is { } number:
@@ -69,12 +69,12 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
             case UseTopic { Act: TopicAct.Acknowledge, Number: { } number } topicRequest when resultNumber is not null:
                 _cursors[(topicRequest.Topic, topicRequest.Cursor)] = Math.Max(number, client.AcknowledgedPosition);
                 return null;
-            case ReadEvents read when what is EventsTold response && ClusterTopicChecker.IsClusterTopic(read.Topic):
+            case ReadEvents read when exchanged is EventsTold response && ClusterTopicChecker.IsClusterTopic(read.Topic):
                 return _clusterTopics.FindViolation(read, response);
-            case ReadEvents read when what is EventsTold response:
+            case ReadEvents read when exchanged is EventsTold response:
                 // A read may cover several topics (Others). Place says which of them this answer is about.
                 var (topic, after, _) = read.Places.ElementAt(response.Place);
-                return Judge(read with { Topic = topic, After = after }, response)
+                return CheckReadAnswer(read with { Topic = topic, After = after }, response)
                     ?? (read.Others is null ? null : CheckOrderAcrossTopics(client, response));
             default:
                 return null;
@@ -108,18 +108,18 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
     }
 
     /// <summary>Checks that an answer has the events that pass its filter, in order, or reports them as lost.</summary>
-    private string? Judge(ReadEvents read, EventsTold response)
+    private string? CheckReadAnswer(ReadEvents read, EventsTold response)
     {
-        var next = 0;
+        var nextIndex = 0;
         var skipped = 0UL;
         for (var number = read.After + 1; number <= response.Last; number++)
         {
-            var isReported = next < response.Events.Count && response.Events[next].Number == number;
+            var isReported = nextIndex < response.Events.Count && response.Events[nextIndex].Number == number;
             if (isReported)
             {
-                if (RecordEventNumber(read.Topic, number, response.Events[next].Text) is { } violation)
+                if (RecordEventNumber(read.Topic, number, response.Events[nextIndex].Text) is { } violation)
                     return violation;
-                next++;
+                nextIndex++;
             }
             var publishRequest = _texts.TryGetValue((read.Topic, number), out var text) ? _published[text] : null;
             var matchesFilter =
@@ -132,8 +132,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
             if (mustBeRetained || skipped > response.Lost) return $"misses event {number} of '{read.Topic}'";
         }
 
-        return next < response.Events.Count
-            ? $"is told event {response.Events[next].Number} again or out of order"
+        return nextIndex < response.Events.Count
+            ? $"is told event {response.Events[nextIndex].Number} again or out of order"
             : null;
     }
 

@@ -115,7 +115,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
                 + $"other end of the "
                 + "lossy link is fenced already";
         var decidedAt = GetDecisionTime(entry);
-        if (ShouldHaveLost(entry, decidedAt)) _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
+        if (ShouldHaveLostRace(entry, decidedAt)) _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
 
         // A node is "well" if it is healthy and has good links to a majority. It is "faultless" if it is healthy and
         // has no faulty link to a running node. So it is faultless but not well if too few others run for a majority.
@@ -142,17 +142,17 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     private long GetDecisionTime(FencingEntry entry)
     {
         if (truth.FencingDecidedAt(entry.Target) is not { } at || IsTargetInRequesterView(entry)) return truth.Now;
-        var requests = truth.Fencing.Entries.Count(
+        var requestsSinceDecision = truth.Fencing.Entries.Count(
             each => each.Kind == FencingKind.Asked && each.Target == entry.Target && each.Time >= at);
-        var devices = truth.Cluster.Fencing.Count(each => !each.IsHeuristic && each.Targets.Contains(entry.Target));
-        return requests <= devices ? at : truth.Now;
+        var deviceCount = truth.Cluster.Fencing.Count(each => !each.IsHeuristic && each.Targets.Contains(entry.Target));
+        return requestsSinceDecision <= deviceCount ? at : truth.Now;
     }
 
     /// <summary>
     /// Returns whether the requester should have lost the fencing race, because the target has long had no fault and
     /// nothing kept it from fencing first.
     /// </summary>
-    private bool ShouldHaveLost(FencingEntry entry, long decidedAt)
+    private bool ShouldHaveLostRace(FencingEntry entry, long decidedAt)
     {
         if (!truth.Cluster.Properties.ImpairedNodeWaits) return false;
         if (!truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt)) return false;

@@ -87,10 +87,10 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         var highestKnownNumber = 0UL;
         var intact = NodeSet.Empty;
         var remembering = NodeSet.Empty;
-        var hasSameNodes = (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
+        var isNodeListUnchanged = (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
         foreach (var node in nodes)
         {
-            if (hasSameNodes && !_newcomers.Contains(node) && DiskOf(node) == 0) intact += node;
+            if (isNodeListUnchanged && !_newcomers.Contains(node) && DiskOf(node) == 0) intact += node;
             if (!_lastSeenByNode.TryGetValue((group, node), out var seen)) continue;
             if (seen.Disk == DiskOf(node)) remembering += node;
             if (seen.Incarnation == truth.LifeOf(node)) highestKnownNumber = Math.Max(highestKnownNumber, seen.Number);
@@ -102,7 +102,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         {
             // If all configured nodes are present, all of them count. Otherwise only the intact ones do.
             var firstVoters = nodes == voters ? nodes : intact;
-            if (!hasSameNodes || !IsMajority(firstVoters, voters)) return false;
+            if (!isNodeListUnchanged || !IsMajority(firstVoters, voters)) return false;
         }
 
         var attempts = _attemptsByGroup.GetValueOrDefault(group) ?? [];

@@ -70,7 +70,7 @@ internal abstract class ClientChecker<T>(IProgramTruth truth) : IChecker
     protected abstract T? CreateClientState(Message firstMessage);
 
     /// <returns>The violation, as text that continues a sentence about the client; null if there is none.</returns>
-    protected abstract string? CheckMessage(T client, Message what);
+    protected abstract string? CheckMessage(T client, Message exchanged);
 
     /// <summary>Describes the answer that the client must eventually receive; null if it is owed none.</summary>
     protected abstract string? DescribeAwaitedAnswer(T client);

@@ -54,12 +54,12 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
         return availableMessages.FirstOrDefault();
     }
 
-    protected override string? CheckMessage(User client, Message what)
+    protected override string? CheckMessage(User client, Message exchanged)
     {
         // A request opens a call, and an answer closes it. The answer to a put carries the message's number.
         var openRequest = client.OpenRequest;
-        client.OpenRequest = what as ClientRequest;
-        switch (what)
+        client.OpenRequest = exchanged as ClientRequest;
+        switch (exchanged)
         {
             case PutInQueue put:
                 _queueByText[put.Text] = put.Queue;
@@ -96,7 +96,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
                 client.CurrentMessage = null;
                 return null;
             case QueuedMessage message:
-                return Judge(client, message) ?? _failureChecker.Check(message)
+                return CheckDelivery(client, message) ?? _failureChecker.Check(message)
                     ?? _orderChecker.CheckDelivery(client.Queue, message);
             case FinishInQueue when client.CurrentMessage is { } message:
                 _mayBeFinished.Add(message.Number);
@@ -117,7 +117,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
             ? null
             : $"is told that '{text}' is message {number}, and {_numberByText[text]} too";
 
-    private string? Judge(User client, QueuedMessage message)
+    private string? CheckDelivery(User client, QueuedMessage message)
     {
         client.CurrentMessage = message;
         var (number, text, _, attempt, _) = message;

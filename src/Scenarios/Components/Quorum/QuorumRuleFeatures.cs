@@ -27,7 +27,7 @@ internal static class QuorumRuleFeatures
     private static readonly Rule[] Rules =
     [
         new("last-man-standing", OneIn: 5, DrawLastManStanding, [.. ZoneFeatures, "unequal votes", "a replaced disk"],
-            CanShrink),
+            SuitsLastManStanding),
         new("auto-tie-breaker", OneIn: 15, DrawAutoTieBreaker, Excludes: [], _ => true),
         new("an arbiter with ffsplit", OneIn: 14, draft => DrawArbiter(draft, "ffsplit"), Excludes: [], _ => true),
         new("an arbiter with lms", OneIn: 15, draft => DrawArbiter(draft, "lms"), ZoneFeatures, draft =>
@@ -93,7 +93,7 @@ internal static class QuorumRuleFeatures
     /// Returns whether the cluster suits <c>last-man-standing</c>: it has more than two members, no zones, and no
     /// member with more than the default single vote.
     /// </summary>
-    private static bool CanShrink(ScenarioDraft draft) => draft.Members.Length > 2 && !HasZones(draft)
+    private static bool SuitsLastManStanding(ScenarioDraft draft) => draft.Members.Length > 2 && !HasZones(draft)
         && draft.Members.All(node => draft.GetNodeSetting(node, "votes") is "" or "0");
 
     /// <summary>Draws a <c>quorum</c> section for the rule, and keeps the draft's <c>wait-for-all</c>.</summary>

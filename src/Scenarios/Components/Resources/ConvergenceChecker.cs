@@ -97,10 +97,10 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         var rules =
             new PlacementRuleEvaluator(truth.Cluster, exact?.AttributesOn(members.Lowest), exact?.DateOn(coordinator));
         var runnable = new RunnableNodes(truth, core, rules);
-        var doubts = new RecoveryExemptions(new RecoveryContext(truth, core, rules, runnable, _mayHoldLock));
-        return groups.Select(group => FindGroupThatShouldRun(group, runnable, doubts))
-            .Concat(groups.Select(group => FindInstanceThatShouldStop(group, core, doubts)))
-            .Concat(groups.Select(group => FindUnfinishedPlan(group, members, doubts)))
+        var exemptions = new RecoveryExemptions(new RecoveryContext(truth, core, rules, runnable, _mayHoldLock));
+        return groups.Select(group => FindGroupThatShouldRun(group, runnable, exemptions))
+            .Concat(groups.Select(group => FindInstanceThatShouldStop(group, core, exemptions)))
+            .Concat(groups.Select(group => FindUnfinishedPlan(group, members, exemptions)))
             .FirstOrDefault(missing => missing is not null);
     }
 
@@ -120,27 +120,27 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     /// Reports a group whose plan never finishes. A plan may be stuck or loop while everything runs, so that a
     /// requested move never happens (two-rivals-that-migrate-swap-their-nodes).
     /// </summary>
-    private string? FindUnfinishedPlan(ResourceGroup group, NodeSet members, RecoveryExemptions doubts)
+    private string? FindUnfinishedPlan(ResourceGroup group, NodeSet members, RecoveryExemptions exemptions)
     {
         if (truth.GetSimulatorTruthOrSkip("that each plan comes to its end", truth.HasRequests) is not { } exact)
             return null;
         foreach (var node in members)
-            if (exact.IsChanging(group.Index, node) && !doubts.ExcusesPlan(group))
+            if (exact.IsChanging(group.Index, node) && !exemptions.ExcusesPlan(group))
                 return $"{truth.Cluster.NameOf(node)} does not come to the end of its plan for {group.Id}";
         return null;
     }
 
-    private string? FindInstanceThatShouldStop(ResourceGroup group, NodeSet core, RecoveryExemptions doubts)
+    private string? FindInstanceThatShouldStop(ResourceGroup group, NodeSet core, RecoveryExemptions exemptions)
     {
         var nodes = core - truth.InMaintenance;
-        var outdated = doubts.CheckWithExemptions(
-            nodes, doubts.ForStop(group, nodes),
+        var outdated = exemptions.CheckWithExemptions(
+            nodes, exemptions.ForStop(group, nodes),
             nodesToCheck => FindInstanceThatShouldStop(group, nodesToCheck, core.Lowest));
         if (outdated is not null) return outdated;
         var exact = truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group));
         if (exact is null) return null;
-        return doubts.CheckWithExemptions(
-            nodes, doubts.ForTiedStops(group, nodes),
+        return exemptions.CheckWithExemptions(
+            nodes, exemptions.ForTiedStops(group, nodes),
             nodesToCheck => MisplacedGroupFinder.Find(exact, group, nodesToCheck));
     }
 
@@ -175,21 +175,21 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         }
     }
 
-    private string? FindGroupThatShouldRun(ResourceGroup group, RunnableNodes runnable, RecoveryExemptions doubts)
+    private string? FindGroupThatShouldRun(ResourceGroup group, RunnableNodes runnable, RecoveryExemptions exemptions)
     {
         var nodes = runnable.FindForGroup(group);
-        var notStarted = doubts.CheckWithExemptions(
-            nodes, doubts.ForRole(group, nodes, Role.Started),
+        var notStarted = exemptions.CheckWithExemptions(
+            nodes, exemptions.ForRole(group, nodes, Role.Started),
             nodesToCheck => FindIncompleteGroup(group, nodesToCheck, runnable));
         if (notStarted is not null) return notStarted;
 
-        var notPromoted = doubts.CheckWithExemptions(
-            runnable.FindForPromotion(group, nodes), doubts.ForRole(group, nodes, Role.Promoted),
+        var notPromoted = exemptions.CheckWithExemptions(
+            runnable.FindForPromotion(group, nodes), exemptions.ForRole(group, nodes, Role.Promoted),
             nodesToCheck => FindMissingPromotion(group, nodesToCheck));
         if (notPromoted is not null) return notPromoted;
 
-        return doubts.CheckWithExemptions(
-            nodes, doubts.ForRole(group, nodes, Role.Promoted),
+        return exemptions.CheckWithExemptions(
+            nodes, exemptions.ForRole(group, nodes, Role.Promoted),
             nodesToCheck => FindReplicationProblem(group.Members[0], nodesToCheck));
     }
 

@@ -26,7 +26,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     // By node: the last of its disks with which it had quorum. The vote of a newer disk does not count yet.
     private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
 
-    private readonly QuorumLossExemptions _doubts = new(truth);
+    private readonly QuorumLossExemptions _quorumLossExemptions = new(truth);
 
     // Nodes whose loss of quorum is not clearly legitimate, but may be explained by an exemption.
     private readonly RecentCauseTracker _quorumLossInDoubt = new(truth.Exemptions.Settling);
@@ -49,14 +49,14 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
 
         // The nodes that could not apply the newest revision of the cluster file.
         var lagging = causes.Nodes.Lagging;
-        _doubts.RecordBrokenLinks(healthy);
+        _quorumLossExemptions.RecordBrokenLinks(healthy);
         var mayStopAll = NodeSet.Empty;
         var inDoubt = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
         {
-            var hasLostQuorum = HasLostQuorum(node);
+            var hasLostQuorum = UpdateAndCheckQuorumLoss(node);
             if (HasReasonToStopAll(node, hasLostQuorum, healthy, lagging)) mayStopAll += node;
-            else if (hasLostQuorum && _doubts.TryExplain(node, HasRestarted(node), healthy)) inDoubt += node;
+            else if (hasLostQuorum && _quorumLossExemptions.TryExplain(node, HasRestarted(node), healthy)) inDoubt += node;
         }
 
         _mayStopAll.SetActive(mayStopAll);
@@ -125,7 +125,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         var involvedNodes = influencingGroups.Aggregate(
             NodeSet.Of(node), (all, each) => all | causes.GetGroupTracker(each).RecentLocations);
         foreach (var involvedNode in involvedNodes & _quorumLossInDoubt.Nodes)
-            if (_doubts.ExcusesStop(involvedNode))
+            if (_quorumLossExemptions.ExcusesStop(involvedNode))
                 return true;
         if (!WeighedPlacementExemption.ExcusesStop(truth, causes, influencingGroups.Append(group))) return false;
         _weighedExemptionCount++;
@@ -170,17 +170,17 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     /// Updates the node's quorum record, and returns whether it once had quorum and has lost it. A node that has
     /// restarted has no view at first. That counts as a loss only after the grace period (<c>Timing.Patience</c>).
     /// </summary>
-    private bool HasLostQuorum(NodeId node)
+    private bool UpdateAndCheckQuorumLoss(NodeId node)
     {
         ref var unquorateSince = ref _unquorateSince[node.Index];
-        var hasWaited = truth.Now - unquorateSince > truth.Cluster.Timing.Patience.Ticks;
+        var hasGraceExpired = truth.Now - unquorateSince > truth.Cluster.Timing.Patience.Ticks;
         if (truth.Quorate(node))
         {
             _quorateIncarnation[node.Index] = truth.LifeOf(node);
             unquorateSince = null;
         }
         else if (_quorateIncarnation[node.Index] > 0) unquorateSince ??= truth.Now;
-        if (hasWaited) return true;
+        if (hasGraceExpired) return true;
         return unquorateSince is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node));
     }
 

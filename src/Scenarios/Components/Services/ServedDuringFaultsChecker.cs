@@ -21,13 +21,13 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     private bool _hasSeenSurvivableFault;
 
     // Whether the last poll found an outage during a fault that the architecture claims to survive.
-    private bool _wasDown;
+    private bool _hadOutageAtLastPoll;
 
     // Whether the simulated operator has intervened during such an outage.
     private bool _hasNeededOperator;
 
     // By service: when its constraints last kept it from the survivors during an outage.
-    private readonly Dictionary<string, long> _confinedAt = [];
+    private readonly Dictionary<string, long> _keptFromSurvivorsAt = [];
 
     // By service: when an exemption last excused an outage that had outlasted its bound.
     private readonly Dictionary<string, long> _excusedAt = [];
@@ -38,7 +38,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     /// Whether the run has shown the invariant. It has not if an outage is still open, if constraints have kept a
     /// service from the survivors, or if an operator has intervened during an outage.
     /// </summary>
-    public bool IsExercised => _hasSeenSurvivableFault && !_wasDown && _confinedAt.Count == 0 && !_hasNeededOperator;
+    public bool IsExercised => _hasSeenSurvivableFault && !_hadOutageAtLastPoll && _keptFromSurvivorsAt.Count == 0 && !_hasNeededOperator;
 
     public string? Look() => null;
 
@@ -49,15 +49,15 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         // The simulated operator may intervene before the bound, and end an outage that the cluster would not have
         // ended.
         var hasOperatorIntervened = truth.Exemptions.InvariantServedByOperator is not null;
-        _hasNeededOperator |= _wasDown && hasOperatorIntervened;
-        _wasDown = partitions.Count > 0 && FindOutages().Any();
+        _hasNeededOperator |= _hadOutageAtLastPoll && hasOperatorIntervened;
+        _hadOutageAtLastPoll = partitions.Count > 0 && FindOutages().Any();
         if (_hasReportedViolation || partitions.Count == 0) return null;
         _hasSeenSurvivableFault = true;
         foreach (var (service, downSince) in FindOutages())
         {
-            if (!IsAllowedToRun(service, partitions)) _confinedAt[service.Id] = truth.Now;
+            if (!IsAllowedToRun(service, partitions)) _keptFromSurvivorsAt[service.Id] = truth.Now;
             var dueSince =
-                Math.Max(Math.Max(downSince, _faults.LastFaultAt), _confinedAt.GetValueOrDefault(service.Id));
+                Math.Max(Math.Max(downSince, _faults.LastFaultAt), _keptFromSurvivorsAt.GetValueOrDefault(service.Id));
             var waited = new TimeSpan(truth.Now - dueSince);
             var bound = RecoveryBound.ForService(service, truth, _faults.LongestSyncTime);
             if (waited <= bound) continue;
@@ -119,7 +119,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     {
         var rules = CreateAttributeRules(survivors);
         var runnable = new RunnableNodes(truth, survivors, rules);
-        var doubts = new RecoveryExemptions(new RecoveryContext(truth, survivors, rules, runnable, NodeSet.Empty));
+        var exemptions = new RecoveryExemptions(new RecoveryContext(truth, survivors, rules, runnable, NodeSet.Empty));
 
         // A part is the leading members of a group, which the service needs on one node in some role.
         var missingParts =
@@ -128,9 +128,9 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         // The service is down although each part runs on some survivor. No part is to blame, so the first one stands
         // for the service, and an exemption must cover all survivors.
         if (missingParts.Count == 0)
-            return !doubts.ExcusesOutage(service.Parts[0].Group, survivors, service.Parts[0].Role);
+            return !exemptions.ExcusesOutage(service.Parts[0].Group, survivors, service.Parts[0].Role);
         return missingParts.Exists(
-            part => !doubts.ExcusesOutage(part.Group, GetEligibleNodes(part, runnable), part.Role));
+            part => !exemptions.ExcusesOutage(part.Group, GetEligibleNodes(part, runnable), part.Role));
     }
 
     /// <summary>

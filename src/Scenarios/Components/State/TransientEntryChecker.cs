@@ -26,12 +26,12 @@ internal sealed class TransientEntryChecker(IProgramTruth truth) : ClientChecker
     protected override string? DescribeAwaitedAnswer(User client) =>
         client.IsWatching ? $"the end of '{client.Key}'" : null;
 
-    protected override string? CheckMessage(User client, Message what)
+    protected override string? CheckMessage(User client, Message exchanged)
     {
-        client.IsWatching |= what is ReadState { IsWatch: true };
-        if (what is ChangeStateFor change) client.MustExistUntil = _truth.Now + change.TimeToLive.Ticks;
-        if (what is HoldTold response) client.MustExistUntil = response.State == HoldState.Held ? long.MaxValue : 0;
-        return what is StateTold { Entries.Count: 0 } && _truth.Now < client.MustExistUntil
+        client.IsWatching |= exchanged is ReadState { IsWatch: true };
+        if (exchanged is ChangeStateFor change) client.MustExistUntil = _truth.Now + change.TimeToLive.Ticks;
+        if (exchanged is HoldTold response) client.MustExistUntil = response.State == HoldState.Held ? long.MaxValue : 0;
+        return exchanged is StateTold { Entries.Count: 0 } && _truth.Now < client.MustExistUntil
             ? $"finds '{client.Key}' gone before its time"
             : null;
     }

@@ -18,7 +18,7 @@ internal sealed class SiteCapability
     private readonly NodeSet _quorateNodes;
     private readonly List<ResourceGroup> _ticketGroups;
     private readonly RunnableNodes _runnable;
-    private readonly RecoveryExemptions _doubts;
+    private readonly RecoveryExemptions _exemptions;
 
     public SiteCapability(ArbitratedTicket ticket, IServiceTruth site)
     {
@@ -38,7 +38,7 @@ internal sealed class SiteCapability
                select cluster.Groups[cluster.FindGroupWith(each.Resource)],
         ];
         _runnable = new RunnableNodes(site, _quorateNodes, rules);
-        _doubts = new RecoveryExemptions(new RecoveryContext(site, _quorateNodes, rules, _runnable, NodeSet.Empty));
+        _exemptions = new RecoveryExemptions(new RecoveryContext(site, _quorateNodes, rules, _runnable, NodeSet.Empty));
     }
 
     /// <summary>
@@ -60,14 +60,14 @@ internal sealed class SiteCapability
     /// there is none.
     /// </summary>
     public string? StrandedResourceId => (
-        from owner in _ticketGroups
-        from member in owner.Members.Take(owner.StartedMembers)
-        where _site.IsWanted(owner.Index) && _site.ActiveOn(member.Index).IsEmpty
+        from resourceGroup in _ticketGroups
+        from member in resourceGroup.Members.Take(resourceGroup.StartedMembers)
+        where _site.IsWanted(resourceGroup.Index) && _site.ActiveOn(member.Index).IsEmpty
         where _quorateNodes.Where(node => !IsExcluded(member.Index, node)).IsEmpty
         select member.Id).FirstOrDefault();
 
     /// <inheritdoc cref="RecoveryExemptions.ExcusesSite"/>
-    public bool IsExcused(ITruth home) => HasQuorum && _doubts.ExcusesSite(home, _ticketGroups);
+    public bool IsExcused(ITruth home) => HasQuorum && _exemptions.ExcusesSite(home, _ticketGroups);
 
     private bool HasQuorum => _quorateNodes.Overlaps(_site.Cluster.MemberNodes);
 

@@ -34,9 +34,9 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
         var hasTickets = truth.Cluster.ArbitratedTickets.Count > 0;
         var home = truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets);
         if (home is null) return null;
-        if (home.Tickets is not { } sites) return null;
+        if (home.Tickets is not { } ticketState) return null;
         return truth.Cluster.ArbitratedTickets.Where(each => waited > 4 * each.ReservationTime)
-            .Select(each => CheckTicket(each, sites, home)).FirstOrDefault(missing => missing is not null);
+            .Select(each => CheckTicket(each, ticketState, home)).FirstOrDefault(missing => missing is not null);
     }
 
     /// <summary>
@@ -62,11 +62,11 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
     /// <summary>
     /// Checks one ticket, provided that some site is a candidate. If no rival is one, that site is the home site.
     /// </summary>
-    private string? CheckTicket(ArbitratedTicket ticket, ITicketTruth sites, IServiceTruth home)
+    private string? CheckTicket(ArbitratedTicket ticket, ITicketTruth ticketState, IServiceTruth home)
     {
-        var rivals = sites.OtherSites.Where(each => each.Ticket == ticket.Id).ToList();
-        var candidate = rivals.Find(each => each.IsCandidate);
-        if ((candidate is null && !IsCandidate(ticket, home)) || HasUnmanagedResource(ticket, home)) return null;
+        var rivals = ticketState.OtherSites.Where(each => each.Ticket == ticket.Id).ToList();
+        var rivalCandidate = rivals.Find(each => each.IsCandidate);
+        if ((rivalCandidate is null && !IsCandidate(ticket, home)) || HasUnmanagedResource(ticket, home)) return null;
         IsExercised = true;
 
         // A rival holds the ticket.
@@ -76,19 +76,19 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
                 : null;
 
         // The home site holds the ticket.
-        if (!sites.GetHolders(ticket.Id).IsEmpty)
-            return candidate is null ? null : CheckHolder(ticket, home, candidate.Name, candidate.Cluster);
+        if (!ticketState.GetHolders(ticket.Id).IsEmpty)
+            return rivalCandidate is null ? null : CheckHolder(ticket, home, rivalCandidate.Name, rivalCandidate.Cluster);
 
         // The ticket is vacant. A site that cannot stop the resources of a revoked lease may be excused for blocking
         // it. A rival candidate knows from the arbiters which site it waits for. For the home site, that is unknown,
         // so every site is considered.
         var simulatedSites = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home);
-        var mayHoldRevoked =
-            simulatedSites.Where(site => candidate is null || candidate.AwaitedSite == site.Cluster.Name);
-        var isRevokedLeaseExcused = mayHoldRevoked.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
+        var possiblyBlockingSites =
+            simulatedSites.Where(site => rivalCandidate is null || rivalCandidate.AwaitedSite == site.Cluster.Name);
+        var isRevokedLeaseExcused = possiblyBlockingSites.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
             || FencingUnavailableExemption.ExcusesRevokedLease(truth, site));
-        if (isRevokedLeaseExcused || IsSiteExcused(ticket, candidate is null ? home : candidate.Cluster)) return null;
-        return $"no site holds the ticket {ticket.Id}, although {candidate?.Name ?? truth.Cluster.Name} could";
+        if (isRevokedLeaseExcused || IsSiteExcused(ticket, rivalCandidate is null ? home : rivalCandidate.Cluster)) return null;
+        return $"no site holds the ticket {ticket.Id}, although {rivalCandidate?.Name ?? truth.Cluster.Name} could";
     }
 
     /// <summary>

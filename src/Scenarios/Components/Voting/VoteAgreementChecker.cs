@@ -38,9 +38,9 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         return client.OpenProposal > 0 ? $"the result of proposal {client.OpenProposal}" : null;
     }
 
-    protected override string? CheckMessage(Member client, Message what)
+    protected override string? CheckMessage(Member client, Message exchanged)
     {
-        switch (what)
+        switch (exchanged)
         {
             case VotersTold response when client.Id == 0:
                 client.Id = response.Own;
@@ -49,7 +49,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
                 client.Voters = [.. response.Voters.Select(voter => voter.Id)];
                 return null;
             case VotersTold response when client.RequiresAdmission:
-                return Judge(client, response);
+                return CheckAnswer(client, response);
             case CastVote { Ballot: var ballot }:
                 _castVotes.Add((client.Id, ballot.Number, ballot.Phase, ballot.Vote));
                 return null;
@@ -58,10 +58,10 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
                 client.AcceptedVote = taken;
                 return null;
             case VoteAsked request:
-                return Judge(client, request);
+                return CheckAnswer(client, request);
             // A proposer receives its result twice, so ignore the duplicate.
             case VoteDecided decided when decided.Number != client.LastProposal:
-                return Judge(client, decided);
+                return CheckAnswer(client, decided);
             default:
                 return null;
         }
@@ -80,7 +80,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     }
 
     /// <summary>Checks that a changed list of voters adds only the voter that the group has admitted.</summary>
-    private static string? Judge(Member client, VotersTold response)
+    private static string? CheckAnswer(Member client, VotersTold response)
     {
         var previousVoters = client.Voters;
         client.Voters = [.. response.Voters.Select(voter => voter.Id)];
@@ -94,7 +94,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     }
 
     /// <summary>Checks a request to vote, and the votes of the previous phase that come with it.</summary>
-    private string? Judge(Member client, VoteAsked request)
+    private string? CheckAnswer(Member client, VoteAsked request)
     {
         var (number, phase, proposal, votes, _) = request;
         // The first phase may begin only while no proposal is open. A later phase must belong to the open one.
@@ -104,13 +104,13 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         client.OpenProposal = number;
         if (!MatchesFirstSeen(_phases, (client.Group, number, phase), request))
             return $"is asked something else about {number} than others are";
-        return phase == 1 ? null : Judge(client, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
+        return phase == 1 ? null : CheckAnswer(client, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
     }
 
     /// <summary>
     /// Checks the result of a proposal against the other clients' results, the quorum rule and the votes.
     /// </summary>
-    private string? Judge(Member client, VoteDecided decided)
+    private string? CheckAnswer(Member client, VoteDecided decided)
     {
         var (number, phase, proposal, votes, isApproved, state, lacksQuorum) = decided;
         if (!MatchesFirstSeen(_results, (client.Group, number), (decided, client.LastProposal)))
@@ -137,7 +137,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         // Without quorum the result need not follow from the tally. Passing the tally itself as the outcome leaves only
         // the single votes to be checked.
         var outcome = lacksQuorum ? TallyVotes(proposal, votes) : reported;
-        return Judge(client, new VoteTaken(number, phase), proposal, votes, outcome);
+        return CheckAnswer(client, new VoteTaken(number, phase), proposal, votes, outcome);
     }
 
     private bool IsQuorumCorrect(IReadOnlyList<CountedVote> votes, bool hasQuorum) =>
@@ -153,7 +153,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     /// <summary>
     /// Checks that each counted vote was cast or is the default, and that they add up to the outcome.
     /// </summary>
-    private string? Judge(
+    private string? CheckAnswer(
         Member client, VoteTaken phase, Proposal proposal, IReadOnlyList<CountedVote> votes, Vote outcome)
     {
         foreach (var (voter, vote, source, _) in votes)

@@ -109,7 +109,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
             _peers[node.Index] = peers;
             if (truth.Quorate(node) && truth.HasStorage(node)) present += node;
             if (truth.WellSince(node) is null || truth.IsLetGo(node)) unhealthy += node;
-            if (IsUnsteady(node)) unsteady += node;
+            if (UpdateAndCheckUnsteady(node)) unsteady += node;
             TrackUnverifiedStart(node);
         }
 
@@ -247,7 +247,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         _lagging.SetActive(lagging);
     }
 
-    private bool IsUnsteady(NodeId node)
+    private bool UpdateAndCheckUnsteady(NodeId node)
     {
         ref var fenced = ref _fencings[node.Index];
 

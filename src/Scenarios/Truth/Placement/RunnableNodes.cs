@@ -86,7 +86,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     public IEnumerable<Resource> GetRequiredMembers(NodeSet nodes, ResourceGroup group) =>
         group.Members.Take(group.StartedMembers).TakeWhile(
             (member, position) =>
-                position < group.CriticalMemberCount || nodes.Where(node => IsBanned(member, node)).IsEmpty);
+                position < group.CriticalMemberCount || nodes.Where(node => IsExcludedFrom(member, node)).IsEmpty);
 
     /// <summary>
     /// Returns whether the group runs at least partly on a node in maintenance. It may then be neither completed nor
@@ -97,7 +97,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         && group.Members.Any(each => !truth.ActiveOn(each.Index).Where(exact.IsInMaintenance).IsEmpty);
 
     /// <summary>Returns whether the resource is kept from the node by its own failures, or by an operator.</summary>
-    private bool IsBanned(Resource member, NodeId node)
+    private bool IsExcludedFrom(Resource member, NodeId node)
     {
         var isBannedByFailures = _exact?.IsBarred(member.Index, node) == true;
         return isBannedByFailures || truth.IsBanned(member.Index, node);
@@ -109,7 +109,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         if (rules.MayForbid(group, node, Role.Started) == true) return false;
         if (truth.IsStandby(node) || _exact?.IsInMaintenance(node) == true) return false;
         if ((truth as IServiceTruth)?.HasBrokenWatchdog(node) == true) return false;
-        if (group.Members.Any(each => IsBanned(each, node))) return false;
+        if (group.Members.Any(each => IsExcludedFrom(each, node))) return false;
         var runsThere = truth.ActiveOn(group.Members[^1].Index).Contains(node);
         if (!runsThere && IsAtCloneNodeMax(node, group)) return false;
         return HasCapacity(node, group, each => truth.ActiveOn(each.Index).Contains(node));

@@ -36,7 +36,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     [
         .. ForEachNode(MachineFaults), .. LinkFaults(), .. SharedComponentFaults(),
         .. rehearsed.RunningServices.SelectMany(ServiceFaults),
-        .. ForEachNode(CommandsFor), .. rehearsed.RunningServices.SelectMany(CommandsFor),
+        .. ForEachNode(OperatorCommandsFor), .. rehearsed.RunningServices.SelectMany(OperatorCommandsFor),
         new("maintenance-mode", "maintenance mode") { LastingSteps = ["maintenance-mode: true"] },
     ];
 
@@ -57,7 +57,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         };
         yield return power;
         // A kernel panic differs from a power loss only if there is a kdump device, which confirms it after a while.
-        var kdumpSteps = BreakDevices(each => each.IsKdump, "slow, takes: 10s..20s");
+        var kdumpSteps = BreakDevicesSteps(each => each.IsKdump, "slow, takes: 10s..20s");
         if (kdumpSteps.Length > 0)
             yield return power with
             {
@@ -90,8 +90,8 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         {
             LastingSteps =
             [
-                .. BreakDevices(DeviceKinds.NeedsNetwork, $"error, from: {name}"), $"unplug: {name}",
-                .. CutArbiterLinks(name),
+                .. BreakDevicesSteps(DeviceKinds.NeedsNetwork, $"error, from: {name}"), $"unplug: {name}",
+                .. ArbiterCutSteps(name),
                 .. route,
             ],
             RemovedNode = ("network", node),
@@ -100,7 +100,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         if (_nodes.Length > 1 && _cluster.Fencing.Any(DeviceKinds.NeedsNetwork))
             yield return new($"cable-{name}", $"the cluster cable of {name} is pulled")
             {
-                LastingSteps = [$"unplug: {name}", .. CutArbiterLinks(name)], RemovedNode = ("cable", node),
+                LastingSteps = [$"unplug: {name}", .. ArbiterCutSteps(name)], RemovedNode = ("cable", node),
             };
         yield return new($"processor-{name}", $"the processor of {name} is slow")
         {
@@ -115,7 +115,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
         if (_cluster.Fencing.Any(each => each.IsWatchdog && each.Targets.Contains(node)))
             yield return new($"watchdog-{name}", $"the watchdog driver of {name} fails")
             {
-                LastingSteps = BreakDevices(each => each.IsWatchdog, $"driver-error, from: {name}"),
+                LastingSteps = BreakDevicesSteps(each => each.IsWatchdog, $"driver-error, from: {name}"),
                 Latency = rehearsed.HoldTime,
             };
         if (_cluster.Quorum.Witness is not null)
@@ -126,7 +126,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     }
 
     /// <summary>Returns the steps that cut a node off from every arbiter.</summary>
-    private string[] CutArbiterLinks(string node) =>
+    private string[] ArbiterCutSteps(string node) =>
         [.. _quorum.Arbiters.Select(host => $"fail-witness: {{how: cut, name: {Quote(host)}, from: {node}}}")];
 
     /// <summary>
@@ -209,7 +209,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
                 LastingSteps =
                 [
                     // The devices that fence only nodes of this site are lost with it.
-                    .. BreakDevices(device => site.Nodes.Contains(device.Targets) && !device.IsWatchdog, "hang"),
+                    .. BreakDevicesSteps(device => site.Nodes.Contains(device.Targets) && !device.IsWatchdog, "hang"),
                     $"power-off: [{NamesOf(site.Nodes)}]",
                 ],
                 NodesKeptOff = site.Nodes,
@@ -282,7 +282,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             : [(service.Id, service.Id, $"owner({lastMemberId})", facts => !ActiveOn(service, facts).IsEmpty)];
     }
 
-    private IEnumerable<SearchedFault> CommandsFor(NodeId node, string name)
+    private IEnumerable<SearchedFault> OperatorCommandsFor(NodeId node, string name)
     {
         SearchedFault[] commands =
         [
@@ -298,7 +298,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
             };
     }
 
-    private IEnumerable<SearchedFault> CommandsFor(RehearsedService service)
+    private IEnumerable<SearchedFault> OperatorCommandsFor(RehearsedService service)
     {
         var id = service.Id;
         var group = service.Groups[0].Id;
@@ -341,7 +341,7 @@ internal sealed class FaultCatalog(RehearsedCluster rehearsed)
     private static string Quote(string text) => $"'{text.Replace("'", "''")}'";
 
     /// <summary>Returns the steps that make the matching fence devices fail in the given way.</summary>
-    private string[] BreakDevices(Func<FencingDevice, bool> predicate, string failureMode) =>
+    private string[] BreakDevicesSteps(Func<FencingDevice, bool> predicate, string failureMode) =>
         RehearsedFault.BreakDevices(_cluster.Fencing.Where(predicate), failureMode);
 
     private string NameOf(NodeId node) => _cluster.NameOf(node);

@@ -292,10 +292,10 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
             World.Nodes.Any(node => node.IsBooting || (node.IsHealthy && node.Agents.IsRunningNonMonitorAction));
         if (isAnyNodeBusy) return false;
         var expected = HasRepairBegun ? ExpectedAfterRepair() : ExpectedServices;
-        var isPending = !expected.All(_observer.IsUp) || HasUnnoticedFailure();
+        var isRecoveryPending = !expected.All(_observer.IsUp) || HasUnnoticedFailure();
         // Use the longest wait before concluding that a command is needed: a hung device call may outlast the repair.
-        if (isPending && IsFullyRepaired()) return false;
-        var wait = RequiredQuietTime(isPending);
+        if (isRecoveryPending && IsFullyRepaired()) return false;
+        var wait = RequiredQuietTime(isRecoveryPending);
         // A fault may take some time to have any effect, so add the longest such latency.
         if (!HasRepairBegun) wait += _injected.Select(each => each.Fault.Latency).DefaultIfEmpty().Max();
         var isQuiet = now - _lastChange >= wait;
@@ -364,11 +364,11 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     private bool TryRepair()
     {
         _keptOff = NodeSet.Empty;
-        var mayStart = _repairAttempts < MaxRepairAttempts && !AreAllNodesUp();
+        var willStartNodes = _repairAttempts < MaxRepairAttempts && !AreAllNodesUp();
         _repairAttempts++;
-        var hasRepaired = TryUndo(commands: false);
-        if (mayStart) Stage.Schedule(Tick, StartNodes);
-        return hasRepaired || mayStart || TryUndo(commands: true);
+        var hasUndoneFaults = TryUndo(commands: false);
+        if (willStartNodes) Stage.Schedule(Tick, StartNodes);
+        return hasUndoneFaults || willStartNodes || TryUndo(commands: true);
     }
 
     /// <summary>Reverts either the operator commands or the faults, and returns whether any was in force.</summary>

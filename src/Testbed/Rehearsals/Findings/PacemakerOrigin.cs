@@ -35,7 +35,7 @@ internal sealed class PacemakerOrigin
             XElement.Parse(cib.Xml, LoadOptions.SetLineInfo),
             corosync is var (path, text) ? new CorosyncFile(path, text) : null, new NoAgents());
         _elementsByLine =
-            Files.Configuration.Descendants().ToLookup(each => cib.LineOf(((IXmlLineInfo)each).LineNumber));
+            Files.Configuration.Descendants().ToLookup(each => cib.GetOriginalLine(((IXmlLineInfo)each).LineNumber));
         UsesCrm = cib.Dialect == CibDialect.Crm || (IsXml && Files.Configuration.Descendants().Any(SuggestsCrm));
     }
 
@@ -53,10 +53,10 @@ internal sealed class PacemakerOrigin
     public bool IsXml => _cib.Dialect == CibDialect.Xml;
 
     /// <inheritdoc cref="CibText.IsPartial"/>
-    public bool IsPartial => _cib.IsPart;
+    public bool IsPartial => _cib.IsPartial;
 
     /// <inheritdoc cref="CibText.HasSkippedCommands"/>
-    public bool HasOmittedCommands => _cib.HasLeftOut;
+    public bool HasOmittedCommands => _cib.HasSkippedCommands;
 
     /// <summary>Whether the administrator uses crmsh rather than pcs.</summary>
     public bool UsesCrm { get; }

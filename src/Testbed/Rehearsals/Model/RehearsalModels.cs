@@ -71,7 +71,7 @@ internal sealed class RehearsalModels
         _known = known;
         _useGuesses = useGuesses;
         _attributes = new RuleAttributes(cluster);
-        var timed =
+        var modelledCluster =
             SimulatedCluster.MapGroups(
                 cluster, group => group with { Members = [.. group.Members.Select(AssignModel)] });
         // Devices with the same agent share a model, which must fit the shortest of their timeouts. Watchdogs, poison
@@ -86,10 +86,10 @@ internal sealed class RehearsalModels
         {
             // Equal, negligible delays replace the head start of one node.
             TimeSpan[] equalDelays = [.. cluster.Nodes.Select(_ => TimeSpan.FromMilliseconds(1))];
-            timed = timed with { Fencing = [.. timed.Fencing.Select(device => device with { Delays = equalDelays })] };
+            modelledCluster = modelledCluster with { Fencing = [.. modelledCluster.Fencing.Select(device => device with { Delays = equalDelays })] };
         }
 
-        Text = SimulatedCluster.Write(timed, _devices) + AgentModelsWriter.Write(_agents);
+        Text = SimulatedCluster.Write(modelledCluster, _devices) + AgentModelsWriter.Write(_agents);
     }
 
     /// <summary>The parts <c>cluster</c> and <c>agents</c> of a scenario.</summary>

@@ -65,11 +65,11 @@ internal sealed class RehearsalPage(
         foreach (var (services, kind) in folds)
         {
             if (services.Count == 0) continue;
-            var failing = services.Count(each => report.Rows[each].Any(report.Fails));
+            var failingCount = services.Count(each => report.Rows[each].Any(report.Fails));
             page.WriteLine($"""
                 <details class="fold"><summary>{HumanFormat.Count(services.Count, kind)}:
                 {HtmlEncode(Rehearsal.FormatList(services.Select(each => each.Id)))}
-                {(failing == 0 ? "" : $"<span class=\"bad\">({failing} with a failure)</span>")}</summary>
+                {(failingCount == 0 ? "" : $"<span class=\"bad\">({failingCount} with a failure)</span>")}</summary>
                 """);
             write(services);
             page.WriteLine("</details>");
@@ -126,14 +126,14 @@ internal sealed class RehearsalPage(
             <i style="width:{BandChart.Percent(row.MedianDowntime / _longestDowntime)}"></i></span>
             <span class="quiet">{Rehearsal.NameOf(row.Basis)}</span>
             """;
-        var uncharted = charts.ContainsKey(row) ? "" : " Only the worst rows have a chart.";
-        var run = row.WorstOutage is { } worst ? $"The worst run has seed {worst.Seed}.{uncharted}" : "";
+        var noChartNote = charts.ContainsKey(row) ? "" : " Only the worst rows have a chart.";
+        var worstRunNote = row.WorstOutage is { } worst ? $"The worst run has seed {worst.Seed}.{noChartNote}" : "";
         var title = HtmlEncode(row.Title);
         // Put the id inside the details element: a browser opens the details around a link's target, but not the target
         // itself.
         page.WriteLine($"""
             <details class="row"><summary><span>{title}</span>{figures}</summary><div id="{HtmlEncode(row.Name)}">
-            {charts.GetValueOrDefault(row)}<p class="note">{(!row.HasFailed ? "" : HtmlEncode(row.Why))} {run}
+            {charts.GetValueOrDefault(row)}<p class="note">{(!row.HasFailed ? "" : HtmlEncode(row.Why))} {worstRunNote}
             {Links(row.Name)} {AcceptHint(FailureLine.FromRow(row))}</p></div></details>
             """);
     }

@@ -125,10 +125,10 @@ internal sealed class ReportSections(RehearsalReport report)
            where includesRow(advice.Before)
            orderby report.Auxiliary.Contains(advice.Before.Service), advice.Before.Service.Index
            group advice by (advice.Before.Why, advice.Remedy, advice.Whose) into similar
-           let effects = similar.Where(each => each.Before.Runs > 0).GroupBy(each => each.Before.Fault.Title)
+           let adviceByFault = similar.Where(each => each.Before.Runs > 0).GroupBy(each => each.Before.Fault.Title)
            select new ReportItem(
                $"{Rehearsal.FormatList(similar.Select(each => each.Before.Service.Id))}: {similar.Key.Why}",
-               [similar.Key.Remedy, .. effects.Select(DescribeEffect)])
+               [similar.Key.Remedy, .. adviceByFault.Select(DescribeEffect)])
            {
                Attribution = similar.Key.Whose,
                Commands = [.. similar.Select(each => each.Commands).Distinct().SelectMany(items => items)],

@@ -139,7 +139,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     private void Read(Node node, ResourceRecord record, bool isGone)
     {
         Invariant.That(record.Operations.Count > 0);
-        if (isGone && !CheckActiveOnGoneNode(node, record)) return;
+        if (isGone && !EvaluateRecordOfGoneNode(node, record)) return;
         var (instance, replay) = MatchRecord(node, record);
         if (instance is null) return;
         var isActive = replay.Role > Role.Stopped;
@@ -183,7 +183,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     /// Whether a resource may still be active on a node that is gone. A node that left cleanly has stopped everything
     /// that is managed. If its records show otherwise, the shutdown is not trusted and the node is fenced.
     /// </summary>
-    private bool CheckActiveOnGoneNode(Node node, ResourceRecord record)
+    private bool EvaluateRecordOfGoneNode(Node node, ResourceRecord record)
     {
         var known = state.Find(record.Id) ?? state.Find(StripInstanceNumber(record.Id));
         if (!state.Options.FencingEnabled) return false;
@@ -193,8 +193,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
             RemoteNodes.LinkOrphanedConnection(state, known);
         }
         // Nobody has stopped an unmanaged resource, or one on a node under maintenance.
-        var part = known.FindPrimitive(StripInstanceNumber(record.Id));
-        if (!known.IsManaged || part is { IsManaged: false } || node.IsUnderMaintenance) return true;
+        var primitive = known.FindPrimitive(StripInstanceNumber(record.Id));
+        if (!known.IsManaged || primitive is { IsManaged: false } || node.IsUnderMaintenance) return true;
         var replay = new OperationReplay(state, known.Primitives[0], node, record);
         if (replay.Role <= Role.Stopped) return false;
         node.MarkForFencing(record.Id + " is thought to be active there");
@@ -307,11 +307,11 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
 
         // The instance to which an anonymous clone's record belongs depends on whether the record shows it as active.
         // So replay the record against the first instance, and choose the real one afterwards.
-        var sample = InstanceBuilder.GetPrimitive(clone.Children[0], baseId);
-        var replay = new OperationReplay(state, sample, node, record);
+        var firstInstance = InstanceBuilder.GetPrimitive(clone.Children[0], baseId);
+        var replay = new OperationReplay(state, firstInstance, node, record);
         var instance = tree.MatchAnonymousInstance(clone, baseId, node, replay.Role > Role.Stopped);
         if (record.Id == baseId) clone.HasUnnumberedRecords = true;
-        if (instance is null) sample.Records[node.Index] ??= record;
+        if (instance is null) firstInstance.Records[node.Index] ??= record;
         else if (replay.Role > Role.Stopped) instance.RecordedId = record.Id;
         return (instance, replay);
     }

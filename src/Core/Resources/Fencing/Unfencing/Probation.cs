@@ -224,16 +224,16 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private void WatchForFencing(Instant now, StorageAccess storage, Effects effects)
     {
         var hasLostContactOverBadLink = GetRecentPeers(_badLinks, now).Overlaps(GetRecentPeers(_lostContacts, now));
-        var isSuspect = hasLostContactOverBadLink || IsFencedAndKeptOut(now, storage);
+        var mayBeFencedForBadLinks = hasLostContactOverBadLink || IsFencedAndKeptOut(now, storage);
         // Without quorum the watchdog gets no lease and fires, even if no link was bad.
         var mayBeReset = _record == EmptyRecord && _quorumDecision is { Quorate: false }
             && !GetRecentPeers(_lostContacts, now).IsEmpty
             && HasWatchdogWithoutPill;
-        var mayBeFenced = isSuspect || mayBeReset;
+        var mayBeFenced = mayBeFencedForBadLinks || mayBeReset;
         var isRecordSupported = _quorumDecision is { View.Level: >= FeatureLevel.Admission };
         if (mayBeFenced && isRecordSupported && IsApplicable)
         {
-            var peers = isSuspect ? _record.Peers | _badLinks.Peers : _record.Peers;
+            var peers = mayBeFencedForBadLinks ? _record.Peers | _badLinks.Peers : _record.Peers;
             _record = _record with { Boot = _boot, Peers = peers };
             _changedAt = now;
         }

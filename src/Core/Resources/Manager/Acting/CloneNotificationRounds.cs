@@ -187,20 +187,20 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     private Round PlanRound(int resource, AgentAction action, NodeSet subjects, Plan plan)
     {
         // What the schedule still has to do. An instance that awaits its stop counts as active, even if it has failed.
-        var remaining = new CloneTransition(
+        var remainingWork = new CloneTransition(
             GetActiveNodes(resource) | GetPendingNodes(AgentAction.Stop), GetPromotedNodes(resource),
             GetPendingNodes(AgentAction.Demote),
             GetPendingNodes(AgentAction.Stop), GetPendingNodes(AgentAction.Start),
             GetPendingNodes(AgentAction.Promote));
         var transition =
-            _transitions.TryGetValue(resource, out var last) && last.Remainder == remaining ? last.Whole : remaining;
-        _transitions[resource] = (transition, remaining.AfterCompleting(action, subjects));
+            _transitions.TryGetValue(resource, out var last) && last.Remainder == remainingWork ? last.Whole : remainingWork;
+        _transitions[resource] = (transition, remainingWork.AfterCompleting(action, subjects));
         // Agents assume that the phases run in a fixed order, so they treat every earlier phase as done. If this round
         // overtakes steps of an earlier phase, those steps are removed from the transition that the agents see. The
         // stored transition is dropped too, so that the overtaken steps later form a new one.
         foreach (var earlierPhase in CloneTransition.Phases.TakeWhile(phase => phase != action))
         {
-            if (remaining.GetNodesFor(earlierPhase) is not { IsEmpty: false } pendingNodes) continue;
+            if (remainingWork.GetNodesFor(earlierPhase) is not { IsEmpty: false } pendingNodes) continue;
             // An instance that awaits its stop and is not active has failed. Without that stop it is not listed at all.
             var failed = earlierPhase == AgentAction.Stop ? pendingNodes - GetActiveNodes(resource) : NodeSet.Empty;
             transition =
@@ -209,7 +209,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         }
 
         var round = new Round(
-            action, subjects) { Transition = transition, LaterNodes = remaining.GetNodesFor(action) - subjects };
+            action, subjects) { Transition = transition, LaterNodes = remainingWork.GetNodesFor(action) - subjects };
         round.NodesToNotify = GetRecipients(resource, round);
         return round;
 

@@ -108,8 +108,8 @@ internal sealed class ReprobeTracker(ManagerView view)
         if (!IsInProgress) return isManaged;
         // True if every recorded node is still under maintenance. If the state is unknown, that is certain only when
         // no node was recorded.
-        var mayAct = _requestedFor?.Maintenance.Contains(Maintenance) ?? Maintenance.IsEmpty;
+        var hasNoMaintenanceEnded = _requestedFor?.Maintenance.Contains(Maintenance) ?? Maintenance.IsEmpty;
         return [.. view.Configuration.Groups
-            .Select(group => mayAct && isManaged[group.Index] && !_unmanagedGroups.Contains(group.Id))];
+            .Select(group => hasNoMaintenanceEnded && isManaged[group.Index] && !_unmanagedGroups.Contains(group.Id))];
     }
 }

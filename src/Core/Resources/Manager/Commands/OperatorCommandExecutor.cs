@@ -84,16 +84,16 @@ internal sealed class OperatorCommandExecutor(
         // client has submitted it again, with a new id and the same key, so it is a duplicate.
         var isNew = request.Id > _acceptedUpTo[from.Index];
         var original = request.Once == "" ? null : _unconfirmed.Find(each => each.IdempotencyKey == request.Once);
-        var isDuplicate = original is not null || decisions.HasAcceptedKey(request.Once);
+        var hasKnownKey = original is not null || decisions.HasAcceptedKey(request.Once);
         // Old keys are evicted. If this one may have been, the command might run twice, so its outcome is unknown.
-        if (!isDuplicate && decisions.State.MayHaveLostKeyOf(request))
+        if (!hasKnownKey && decisions.State.MayHaveLostKeyOf(request))
         {
             if (isNew) _acceptedUpTo[from.Index] = request.Id;
             effects.Send(from, new OperatorRequestDone(view.Id, request.Id, KeyForgottenMessage));
             return true;
         }
 
-        var shouldExecute = isNew && !isDuplicate;
+        var shouldExecute = isNew && !hasKnownKey;
         if (shouldExecute && request.Once != "" && !decisions.TryEnsureAllKeysKnown(MayCountAsOff, effects))
             return false;
         // The operator state has a size limit. The sender found room for this command, but others have used it since.

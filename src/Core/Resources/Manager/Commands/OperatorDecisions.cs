@@ -271,8 +271,8 @@ internal sealed class OperatorDecisions
     /// is a decision like any other, so an expired entry cannot come back. Every member counts down, because it may
     /// become coordinator.
     /// </summary>
-    /// <param name="isNewest">All members have reported, so none of them holds a newer state.</param>
-    public bool TryExpireLifetimes(Instant now, LifetimeDue due, bool isNewest, Effects effects)
+    /// <param name="haveAllReported">All members have reported, so none of them holds a newer state.</param>
+    public bool TryExpireLifetimes(Instant now, LifetimeDue due, bool haveAllReported, Effects effects)
     {
         if (State.Lifetimes.Count == 0) return false;
         Countdowns.Update(State.Lifetimes, now, due.Date);
@@ -281,7 +281,7 @@ internal sealed class OperatorDecisions
         var remainingSeconds = State.Lifetimes.Min(Countdowns.GetRemainingSeconds);
         // Expiry is decided at once. Merely recording the remaining time waits until the state is committed, because it
         // must not give an uncommitted state a newer version.
-        var shouldUpdate = _view.IsCoordinator && isNewest && (remainingSeconds <= 0 || TryConfirmForRecord(effects));
+        var shouldUpdate = _view.IsCoordinator && haveAllReported && (remainingSeconds <= 0 || IsReadyToRecordRemainingTime(effects));
         if (shouldUpdate) Decide(Countdowns.Apply(State.WithNextVersion(_view.Id.Packed, idempotencyKey: "")), effects);
         else ArmLifetimeTimer(Math.Clamp(remainingSeconds, 1, DateRules.RecheckSeconds), effects);
         return shouldUpdate;
@@ -290,7 +290,7 @@ internal sealed class OperatorDecisions
     /// <summary>
     /// Whether a remaining time is due to be recorded, and the state is committed. Queries the log if necessary.
     /// </summary>
-    private bool TryConfirmForRecord(Effects effects) =>
+    private bool IsReadyToRecordRemainingTime(Effects effects) =>
         State.Lifetimes.Any(Countdowns.IsRecordDue) && TryConfirm(effects);
 
     /// <summary>

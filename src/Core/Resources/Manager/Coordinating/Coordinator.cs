@@ -141,7 +141,7 @@ internal sealed class Coordinator
         && !Reprobes.IsInProgress;
 
     /// <summary>Whether the replicated state is current enough to plan with.</summary>
-    private StateFreshness Currency => StateCatchUp.GetCurrency(_attributes.Tickets.AreKnown);
+    private StateFreshness ReplicatedStateFreshness => StateCatchUp.GetFreshness(_attributes.Tickets.AreKnown);
 
     /// <summary>What fencing has proved about the nodes outside the view, such as which are off.</summary>
     private Standings Standings => _view.Standings.Current;
@@ -291,9 +291,9 @@ internal sealed class Coordinator
         // first releases the resource's placement lock. The sender then repeats the request, and it is accepted.
         var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasAcceptedKey(request.Once);
         if (isFresh && Locks.TryReleaseFor(request, effects)) return;
-        if (!Requests.TryAccept(from, request, effects, out var isDecision)) return;
+        if (!Requests.TryAccept(from, request, effects, out var changesState)) return;
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
-        if (isDecision) ReplicateOperatorState(effects);
+        if (changesState) ReplicateOperatorState(effects);
         Requests.ConfirmDurable(effects);
         // If a write to the log is pending, OnLogged replans once the decision is on disk.
         if (!_decisions.IsBeingLogged) InvalidatePlan();
@@ -336,9 +336,9 @@ internal sealed class Coordinator
 
     public void OnReplicatedStateChanged(Event @event)
     {
-        var before = (Currency, StateCatchUp.CatchingUp);
+        var before = (ReplicatedStateFreshness, StateCatchUp.CatchingUp);
         StateCatchUp.Apply(@event);
-        if ((Currency, StateCatchUp.CatchingUp) != before) InvalidatePlan();
+        if ((ReplicatedStateFreshness, StateCatchUp.CatchingUp) != before) InvalidatePlan();
     }
 
     /// <summary>Marks the plan as outdated, because one of its inputs has changed.</summary>
@@ -395,7 +395,7 @@ internal sealed class Coordinator
     private void SendNextActions(Effects effects)
     {
         _awaitsOrphans = Reports.Orphans.All.Count > 0 && !TrySettleOrphans(effects);
-        _previousOrder?.RemoveWaitingActions(Plan.Actions, IsEnding);
+        _previousOrder?.RemoveWaitingActions(Plan.Actions, IsStoppingOrDemoting);
         CloneNotifications.Advance(Plan, effects);
         foreach (var action in Actions.Limits.PrioritizeStops(Plan.Actions))
         {
@@ -416,7 +416,7 @@ internal sealed class Coordinator
     }
 
     /// <summary>Whether the resource is being stopped or demoted.</summary>
-    private bool IsEnding(int resource) => Plan.Scheduled?.IsStoppingOrDemoting(resource) == true;
+    private bool IsStoppingOrDemoting(int resource) => Plan.Scheduled?.IsStoppingOrDemoting(resource) == true;
 
     /// <summary>
     /// Requests the due actions for orphans, and removes the steps that wait for them from the plan. Returns true if
@@ -479,7 +479,7 @@ internal sealed class Coordinator
         Tickets = _attributes.Tickets.All, PendingTickets = _attributes.Tickets.Pending,
         AreTicketsKnown = _attributes.Tickets.AreKnown,
         LacksAttributes = _view.Current is { Level: < FeatureLevel.ReplicatedState },
-        StateFreshness = Currency, CatchingUp = StateCatchUp.CatchingUp,
+        StateFreshness = ReplicatedStateFreshness, CatchingUp = StateCatchUp.CatchingUp,
         Date = DateRules.Date,
         Locks = Locks.All,
         Orphans = reports.Orphans.All,

@@ -63,7 +63,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
         if (_releaseStartedIn == view.Id || !coordinator.Reports.AreComplete) return false;
         _releaseStartedIn = view.Id;
         // Release only the tickets of which no resource stays active once the quorum has ended.
-        effects.Raise(new SiteClosing(view.Id, [.. TicketIds.Where(each => CreateOutlook(each).StopsWithoutQuorum)]));
+        effects.Raise(new SiteClosing(view.Id, [.. TicketIds.Where(each => CreateForecast(each).StopsWithoutQuorum)]));
         return false;
     }
 
@@ -73,17 +73,17 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
         coordinator.DepartureGrants.OnTimer(closed, effects);
     }
 
-    private TicketForecast CreateOutlook(string ticket) =>
+    private TicketForecast CreateForecast(string ticket) =>
         new(ticket, coordinator.BuildSituation(coordinator.Reports), coordinator.Plan);
 
     private TicketUse EvaluateTicket(string ticket)
     {
-        var outlook = CreateOutlook(ticket);
-        var failCountSum = outlook.FailCountSum;
+        var forecast = CreateForecast(ticket);
+        var failCountSum = forecast.FailCountSum;
         var previous = _failures.GetValueOrDefault(ticket);
         var newAttempts = failCountSum > previous.Sum ? 1 : 0;
         var attempts = failCountSum == 0 ? 0 : previous.Attempts + newAttempts;
-        var use = outlook.Evaluate(keepsFailing: attempts > AttemptsPerMember * view.Members.Count);
+        var use = forecast.Evaluate(keepsFailing: attempts > AttemptsPerMember * view.Members.Count);
         _failures[ticket] = (failCountSum, use.IsServing ? 0 : attempts);
         return use;
     }

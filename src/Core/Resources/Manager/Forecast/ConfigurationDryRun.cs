@@ -70,7 +70,7 @@ internal sealed class ConfigurationDryRun(
     /// </summary>
     private IEnumerable<Resource> DeletedResources => _current.Properties.MaintenanceMode
         ? []
-        : _current.Resources.Reverse().ExceptBy(next.Resources.Select(PreviousIndexOf), each => each.Index);
+        : _current.Resources.Reverse().ExceptBy(next.Resources.Select(FindCurrentIndex), each => each.Index);
 
     /// <summary>
     /// Returns the stops and demotions of the resources that depend on deleted ones
@@ -128,7 +128,7 @@ internal sealed class ConfigurationDryRun(
     /// resource is matched by its previous id, on the assumption that a probe finds the running instance under the new
     /// id. If the rename requires a restart, the resource counts as new instead.
     /// </summary>
-    private int PreviousIndexOf(Resource resource) => _current.FindResource(
+    private int FindCurrentIndex(Resource resource) => _current.FindResource(
         RenameDetector.RequiresRestart(resource) ? resource.Id : _previousIds[resource.Id].FirstOrDefault(resource.Id));
 
     /// <summary>Returns the members on which the cluster may stop the resource for this change.</summary>
@@ -149,7 +149,7 @@ internal sealed class ConfigurationDryRun(
         foreach (var node in situation.Members & next.AllNodes)
             foreach (var resource in next.Resources)
             {
-                var previousIndex = PreviousIndexOf(resource);
+                var previousIndex = FindCurrentIndex(resource);
                 var converted = previousIndex >= 0
                     ? ConvertStatus(settled[node, previousIndex], node, _current.Resources[previousIndex], resource)
                     : ResourceStatus.Unknown with { State = ResourceState.Stopped };
@@ -218,7 +218,7 @@ internal sealed class ConfigurationDryRun(
     /// <summary>Returns the nodes on which a resource of the next configuration may be running.</summary>
     private NodeSet GetPossibleHosts(Resource resource)
     {
-        var previousIndex = PreviousIndexOf(resource);
+        var previousIndex = FindCurrentIndex(resource);
         if (previousIndex < 0) return NodeSet.Empty;
         Invariant.That(situation.MayRun is null || situation.MayRun.Count > previousIndex);
         return situation.MayRun is { } possibleHosts ? possibleHosts[previousIndex] : situation.Configuration.AllNodes;

@@ -43,7 +43,7 @@ internal sealed record DatabaseCommandResult(
 /// the last upgrade, and <c>Record.Restored</c> the last restore that has replaced the data.
 /// </remarks>
 internal sealed class DatabaseCommandValidator(
-    Situation now, OperatorState decisions, DatabaseCopies copies, DatabaseOrder order)
+    Situation situation, OperatorState decisions, DatabaseCopies copies, DatabaseOrder order)
 {
     /// <summary>The topic of a <see cref="Consequence"/> that concerns the loss of data.</summary>
     private const string DataTopic = "data";
@@ -53,7 +53,7 @@ internal sealed class DatabaseCommandValidator(
     /// <summary>The first PostgreSQL version from which pg_upgrade can carry replication slots over.</summary>
     private const int FirstVersionKeepingSlots = 17;
 
-    private readonly Resource _resource = now.Configuration.Resources[now.Configuration.FindResource(copies.Id)];
+    private readonly Resource _resource = situation.Configuration.Resources[situation.Configuration.FindResource(copies.Id)];
 
     private DatabaseRecord Record => copies.State.Record;
 
@@ -67,12 +67,12 @@ internal sealed class DatabaseCommandValidator(
     /// The node that the command names, or null. An empty name is not looked up, because it would match an unused node
     /// number.
     /// </summary>
-    private NodeId? RequestedNode => order.Node == "" ? null : now.Configuration.FindNode(order.Node);
+    private NodeId? RequestedNode => order.Node == "" ? null : situation.Configuration.FindNode(order.Node);
 
     /// <summary>Checks the command, and returns its refusal, or its consequences and the record to commit.</summary>
     public DatabaseCommandResult Validate()
     {
-        if (now.StateFreshness != StateFreshness.Current)
+        if (situation.StateFreshness != StateFreshness.Current)
             return RefuseWithStatusHint("the replicated state is not current");
         if (order.Reported != 0) return MarkRestoreReported();
         if (order.Goal is not { } requested) return PlanCancel();
@@ -111,9 +111,9 @@ internal sealed class DatabaseCommandValidator(
         && (requested.Place is not { } place || MergePlaces(place, open.Place) == open.Place);
 
     /// <summary>Returns the given version and paths, with each empty path replaced by that of the fallback.</summary>
-    private static ServerPlace MergePlaces(ServerPlace given, ServerPlace? fallback) => new(
-        given.Version, ValueOrFallback(given.Programs, fallback?.Programs), ValueOrFallback(given.Data, fallback?.Data),
-        ValueOrFallback(given.Config, fallback?.Config), ValueOrFallback(given.Wal, fallback?.Wal));
+    private static ServerPlace MergePlaces(ServerPlace requested, ServerPlace? fallback) => new(
+        requested.Version, ValueOrFallback(requested.Programs, fallback?.Programs), ValueOrFallback(requested.Data, fallback?.Data),
+        ValueOrFallback(requested.Config, fallback?.Config), ValueOrFallback(requested.Wal, fallback?.Wal));
 
     private static string ValueOrFallback(string given, string? fallback) => given != "" ? given : fallback ?? "";
 
@@ -129,10 +129,10 @@ internal sealed class DatabaseCommandValidator(
     /// <summary>Returns why no procedure can begin at present: maintenance, or an outdated agent. Else null.</summary>
     private string? FindObstacle(DatabaseGoal goal)
     {
-        var group = now.Configuration.FindGroupWith(copies.Id);
-        if (now.Configuration.Properties.MaintenanceMode || !now.IsManaged[group])
+        var group = situation.Configuration.FindGroupWith(copies.Id);
+        if (situation.Configuration.Properties.MaintenanceMode || !situation.IsManaged[group])
             return OperatorCommandForwarder.UnmanagedMessage;
-        if ((copies.RunningNodes & now.Maintenance) is { IsEmpty: false } inMaintenance)
+        if ((copies.RunningNodes & situation.Maintenance) is { IsEmpty: false } inMaintenance)
             return $"{FormatNodes(inMaintenance)} is in maintenance";
         // An agent is outdated if it reports no version, because it knows no procedures. A restore to a target other
         // than a time also needs an agent of a later protocol level.
@@ -227,7 +227,7 @@ internal sealed class DatabaseCommandValidator(
         if (Primary is not { } primary) return RefuseWithStatusHint("it has no primary");
         if (WhyNotStreaming(copies.RunningNodes - primary) is { } why)
             return RefuseWithStatusHint($"{why}; 'ocf resource restart {copies.Id}' restarts all copies at once");
-        var check = new SwitchoverValidator(now, decisions, OperatorAction.Switchover, copies.Id);
+        var check = new SwitchoverValidator(situation, decisions, OperatorAction.Switchover, copies.Id);
         // The restart applies a lower server limit. A standby can lower a limit only after its primary has, so the
         // primary must restart in place, without a switchover.
         var lowersLimits = copies.GetReportedCopy(primary).Facts is { LowersLimits: true };
@@ -330,7 +330,7 @@ internal sealed class DatabaseCommandValidator(
     /// Returns why the node cannot restore, or null. It becomes the primary, so the checks of a switchover apply.
     /// </summary>
     private string? WhyCannotRestore(NodeId node) => Primary is { } primary && node != primary
-        ? new SwitchoverValidator(now, decisions, OperatorAction.Switchover, copies.Id).WhyRefused(node)
+        ? new SwitchoverValidator(situation, decisions, OperatorAction.Switchover, copies.Id).WhyRefused(node)
         : null;
 
     private WalPosition GetWalPosition(NodeId node) =>
@@ -351,9 +351,9 @@ internal sealed class DatabaseCommandValidator(
             .FirstOrDefault(parameter => parameter is [not "config", not ""]);
         if (sharedPath is [var key, _])
             return DatabaseCommandResult.Refused($"the old version keeps its '{key}' for the way back; add {key}=PATH");
-        var standbySteps =
+        var standbyNodes =
             (copies.Nodes - primary).Where(copies.State.IsServerRunning) | (copies.RunningNodes - primary);
-        if (WhyNotStreaming(standbySteps) is { } why) return RefuseWithStatusHint(why);
+        if (WhyNotStreaming(standbyNodes) is { } why) return RefuseWithStatusHint(why);
         var procedure = new DatabaseProcedure(
             order.Id, requested with { Place = to }, DatabaseStage.Checking, primary, copies.RunningNodes,
             copies.RunningNodes,
@@ -392,17 +392,17 @@ internal sealed class DatabaseCommandValidator(
                 $"only the copy of version {previous.Place.Version} on {NameOf(previous.Primary.Node)} is sure to "
                     + $"have all "
                 + "commits from before the upgrade; bring that node back, with its copy running");
-        var verdict = BeginProcedure(
+        var result = BeginProcedure(
             CreateUndoProcedure(previous.Place, previous.Primary.Node) with { Unchecked = copies.RunningNodes },
             [DescribeRestart(previous.Place), new(DataTopic, "lose all commits since the upgrade", IsHarmful: true)]);
         var isAlreadyConfigured = copies.IsConfiguredFor(previous.Place);
-        if (isAlreadyConfigured || verdict.Next is not { } next) return verdict;
+        if (isAlreadyConfigured || result.Next is not { } next) return result;
 
         // The undo is going to change the parameters. Record the present ones as Successor, so that cancelling the undo
         // can return to them.
         var version = copies.RunningNodes.Select(node => copies.GetReportedCopy(node).Version).Max();
         var currentPlace = ServerPlace.FromParameters(version, DatabaseSettings.CreateParameterLookup(_resource));
-        return verdict with { Next = next with { Former = previous with { Successor = currentPlace } } };
+        return result with { Next = next with { Former = previous with { Successor = currentPlace } } };
     }
 
     private DatabaseProcedure CreateUndoProcedure(ServerPlace place, NodeId primary) =>
@@ -442,7 +442,7 @@ internal sealed class DatabaseCommandValidator(
         .Where(copy => copy.Phase != CopyPhase.Streaming)
         .Select(copy => $"the copy on {copy.Node} does not stream: it is {copy.Activity}").FirstOrDefault();
 
-    private string NameOf(NodeId node) => now.Configuration.NameOf(node);
+    private string NameOf(NodeId node) => situation.Configuration.NameOf(node);
 
     private string FormatNodes(NodeSet nodes) => NameOf(nodes.Lowest) + (nodes.Count > 1 ? " and others" : "");
 }

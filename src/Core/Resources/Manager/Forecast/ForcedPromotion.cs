@@ -58,8 +58,8 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             // A copy that is being promoted, and has an upstream, is fetching the WAL that it lacks from that node.
             var fetching = copies.PromotingNodes.Where(node => copies.GetReportedCopy(node).Upstream is not null);
             var answered = copies.RunningNodes.Where(State.HasAnswered) | fetching;
-            if ((FindMissingNodes(answered) & copies.RunningNodes) is { IsEmpty: false } silent)
-                return $"the election waits for an answer from {FormatNodes(silent)}";
+            if ((FindMissingNodes(answered) & copies.RunningNodes) is { IsEmpty: false } unansweredNodes)
+                return $"the election waits for an answer from {FormatNodes(unansweredNodes)}";
             if (!fetching.IsEmpty)
                 return $"the election waits for {FormatNodes(fetching)} to fetch WAL from another copy";
             // The successors are the copies that are being promoted or, before any is, those that could be.

@@ -47,14 +47,14 @@ internal sealed class NodeFailureForecast(
         }
 
         bool[] isLost = [.. Cluster.Groups.Select(group => IsDown(group, after) || LosesPrimary(group, after))];
-        var causes = new OutageDiagnoser(after, failedNode, isLost, readiness);
+        var diagnoser = new OutageDiagnoser(after, failedNode, isLost, readiness);
         var losses = new List<Loss>();
         // A cause that prevents every recovery, such as the loss of quorum; null if each group needs its own diagnosis.
-        var commonCause = causes.DiagnoseCluster(before.Members - failedNode);
+        var commonCause = diagnoser.DiagnoseCluster(before.Members - failedNode);
         foreach (var group in Cluster.Groups.Where(each => isLost[each.Index]))
         {
             var isDown = IsDown(group, after);
-            losses.Add(new Loss(group.Id, isDown, commonCause ?? causes.DiagnoseGroup(group, isDown)));
+            losses.Add(new Loss(group.Id, isDown, commonCause ?? diagnoser.DiagnoseGroup(group, isDown)));
             if (commonCause is null && losses.Count % LossesExplainedPerStep == 0) yield return null;
         }
 

@@ -177,8 +177,8 @@ internal sealed class SwitchoverValidator(
         foreach (var index in _group.Members.Select(each => each.Index))
         foreach (var candidate in table.In(index, ResourceState.Promoted) - PrimaryNodes)
             table.Set(candidate, index, table[candidate, index] with { State = ResourceState.Started });
-        var declined = situation with { Table = table, Pending = new PendingAction?[situation.Pending.Count] };
-        return WithDatabaseState(declined, state => state with { Record = state.Record.WithForcedNode(node) });
+        var withoutPromotions = situation with { Table = table, Pending = new PendingAction?[situation.Pending.Count] };
+        return WithDatabaseState(withoutPromotions, state => state with { Record = state.Record.WithForcedNode(node) });
     }
 
     /// <summary>Returns the situation with a changed state of this group's database, if it has one.</summary>

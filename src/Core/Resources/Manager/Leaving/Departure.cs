@@ -58,10 +58,10 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     private bool _hadQuorum;
 
     // Whether the node may end with everything stopped.
-    private bool _mayLeave;
+    private bool _mayEndStopped;
 
     // Whether the coordinator has allowed the node to end with resources running.
-    private bool _mayDetach;
+    private bool _isDetachGranted;
 
     // Whether this node is fenced from its storage, and whether all resources that use the storage have stopped since.
     private bool _isStorageCut;
@@ -178,13 +178,13 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         {
             case EverythingStopped:
                 Invariant.That(IsLeaving);
-                _mayLeave |= IsLeavingAlone;
+                _mayEndStopped |= IsLeavingAlone;
                 break;
             case DepartGranted granted:
-                _mayLeave |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
+                _mayEndStopped |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
                 break;
             case DetachGranted granted:
-                _mayDetach |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
+                _isDetachGranted |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
                 break;
             case ResourcesLeftRunning left:
                 _awaitsProbes = false;
@@ -214,10 +214,10 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         Invariant.That(IsLeaving);
         if (HasLeft) return false;
         if (_lastReported != (IsDetaching, IsDetached)) SendReport(effects);
-        var mayEnd = _mayLeave || (IsDetached && (_mayDetach || IsLeavingAlone));
+        var mayEnd = _mayEndStopped || (IsDetached && (_isDetachGranted || IsLeavingAlone));
         if (mustStay || !mayEnd) return false;
         HasLeft = true;
-        var detaches = !_mayLeave;
+        var detaches = !_mayEndStopped;
         effects.Raise(new LeftCluster
         {
             Detaches = detaches,
@@ -225,7 +225,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             Restarts = Restarts,
             // EndsBoot says that nothing runs here any more. A node that is fenced from its storage may leave while
             // resources that use the storage have yet to stop.
-            EndsBoot = _mayLeave && (!_isStorageCut || _isStorageUnused),
+            EndsBoot = _mayEndStopped && (!_isStorageCut || _isStorageUnused),
             AwaitsSpace = AwaitsSpace,
         });
         return true;

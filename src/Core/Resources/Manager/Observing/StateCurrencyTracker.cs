@@ -77,7 +77,7 @@ internal sealed class StateCurrencyTracker(ManagerView view)
 
     /// <summary>Returns how far the planner may trust this node's copy of the replicated state.</summary>
     /// <param name="wasCurrent">The copy has been current in some view of this incarnation.</param>
-    public StateFreshness GetCurrency(bool wasCurrent)
+    public StateFreshness GetFreshness(bool wasCurrent)
     {
         if (_hasRivals || _areStartsHeld) return StateFreshness.Disputed;
         if (view.Current is not { Level: >= FeatureLevel.ReplicatedState }) return StateFreshness.Current;

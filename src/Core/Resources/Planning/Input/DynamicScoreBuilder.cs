@@ -83,16 +83,16 @@ internal readonly struct DynamicScoreBuilder(
     private void AddBans(ResourceGroup group)
     {
         var table = situation.Table;
-        var members = situation.Members;
+        var memberNodes = situation.Members;
         var blocked = NodeSet.Empty;
         // A placement lock keeps a group stopped after its node has left, or after it ran twice. A lock that is still
         // being written counts already, or the plan would make room for a move that never comes.
         var placementLock = PlacementLock.FindMissingLock(group, situation) ?? situation.LockOn(group);
         if (placementLock is not null && placementLock.KeepsStopped(situation))
             AddBan(
-                group, members, ReasonKind.Setting, placementLock.Node is null ? "multiple-active" : "shutdown-lock");
+                group, memberNodes, ReasonKind.Setting, placementLock.Node is null ? "multiple-active" : "shutdown-lock");
         if (QuorumScopeRules.HasLostZoneQuorum(group, situation))
-            AddBan(group, members, ReasonKind.ZoneQuorum, group.QuorumScope);
+            AddBan(group, memberNodes, ReasonKind.ZoneQuorum, group.QuorumScope);
 
         var stopped = table.In(group.Members[0].Index, ResourceState.Stopped);
         AddBan(group, FindRemotesLeavingWithLastMember() & stopped, ReasonKind.Leaving);
@@ -118,23 +118,23 @@ internal readonly struct DynamicScoreBuilder(
             var id = group.Members[i].Id;
             // A ban of a critical member applies to the whole group (-1), except where the group is blocked.
             var isCritical = i < criticalCount;
-            var member = isCritical ? -1 : index;
+            var bannedMember = isCritical ? -1 : index;
             var exemptNodes = isCritical ? blocked : NodeSet.Empty;
             // Failures from before a node's restart are kept in the replicated state, so they count only if that is
             // not stale.
             var previouslyFailed =
                 situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
-            AddBan(group, (table.BannedOn(index) | previouslyFailed) - exemptNodes, ReasonKind.Failures, id, member);
+            AddBan(group, (table.BannedOn(index) | previouslyFailed) - exemptNodes, ReasonKind.Failures, id, bannedMember);
             if (group.Members[i].LeavesAfterRepeatedFailures)
             {
                 var failing = table.FailedOn(index, RepeatedFailures.Limit);
-                AddBan(group, failing - exemptNodes, ReasonKind.RepeatedFailures, id, member);
+                AddBan(group, failing - exemptNodes, ReasonKind.RepeatedFailures, id, bannedMember);
             }
 
-            AddBan(group, FindNodesBlockedByRivals(index) - exemptNodes, ReasonKind.Rival, id, member);
+            AddBan(group, FindNodesBlockedByRivals(index) - exemptNodes, ReasonKind.Rival, id, bannedMember);
             // If any member node reports an invalid configuration, no node can run the resource.
-            if (group.CloneOptions is null && table.InvalidSays(index).Overlaps(members))
-                AddBan(group, members, ReasonKind.Invalid, id, member);
+            if (group.CloneOptions is null && table.InvalidSays(index).Overlaps(memberNodes))
+                AddBan(group, memberNodes, ReasonKind.Invalid, id, bannedMember);
         }
     }
 
@@ -244,10 +244,10 @@ internal readonly struct DynamicScoreBuilder(
         // A follower's scores are added to its primary's, so a hint for its last node must not point away from the
         // primary (scenarios a-stopped-follower-does-not-move-a-primary-that-returns and
         // stopped-followers-do-not-move-their-storage).
-        var nodes = NodeSet.Empty;
-        foreach (var primary in model.PrimariesByGroup[group.Index]) nodes |= situation.HomesOf(primary);
-        nodes &= situation.Members;
-        return situation.LastTargets[group.Index] is { } lastTarget && (nodes.IsEmpty || nodes.Contains(lastTarget))
+        var primaryNodes = NodeSet.Empty;
+        foreach (var primary in model.PrimariesByGroup[group.Index]) primaryNodes |= situation.HomesOf(primary);
+        primaryNodes &= situation.Members;
+        return situation.LastTargets[group.Index] is { } lastTarget && (primaryNodes.IsEmpty || primaryNodes.Contains(lastTarget))
             ? lastTarget
             : null;
     }

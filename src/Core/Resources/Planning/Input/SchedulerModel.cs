@@ -240,7 +240,7 @@ internal sealed class SchedulerModel
         order = order with { First = GetSchedulerName(configuration, order.First, namesRole), Then = then };
         if (order.Sets is not [var alternatives, var followerSet]) return [order];
         Invariant.That(!alternatives.RequireAll && alternatives.Action == order.FirstAction);
-        var stops = alternatives.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
+        var reverseOrders = alternatives.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
             Id: "", then, OrderConstraint.Inverse(order.ThenAction), GetSchedulerName(configuration, id, namesRole),
             OrderConstraint.Inverse(order.FirstAction),
             OrderKind.Optional,
@@ -252,7 +252,7 @@ internal sealed class SchedulerModel
         {
             Sets = [alternatives with { Resources = lastActingIds }, followerSet with { Resources = [then] }],
         };
-        return [orderWithSets, .. stops];
+        return [orderWithSets, .. reverseOrders];
 
         // A group is represented by the member that acts last: its first one for a stop, otherwise its last one.
         string GetLastActingResource(string id) =>

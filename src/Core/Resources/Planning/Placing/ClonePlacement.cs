@@ -325,8 +325,8 @@ internal sealed class ClonePlacement(
     private int? GetAgentScore(Instance instance, Node node)
     {
         Invariant.That(_settings.IsPromotable);
-        var isKnown = instance.IsKnownOn.Contains(true);
-        var mayBelongToPeer = !_settings.IsUnique && isKnown && !instance.RunningOn.Contains(node);
+        var isProbedAnywhere = instance.IsKnownOn.Contains(true);
+        var mayBelongToPeer = !_settings.IsUnique && isProbedAnywhere && !instance.RunningOn.Contains(node);
         if (mayBelongToPeer && IsOccupiedOrUnprobed(node)) return null;
         return state.PromotionScoreOf(instance, node);
     }
@@ -402,9 +402,9 @@ internal sealed class ClonePlacement(
             return Score.Infinity;
         if (score < 0) return score;
         // In Pacemaker, a colocation of the promoted role also outweighs the clone's own preference for a node.
-        var colocationsRank = state.HasQuirk(Quirk.ColocationRanksPromotion);
-        if (colocationsRank && colocations.IsPromotionBoundTo(first, node)) score = Score.Infinity;
-        if (colocationsRank)
+        var colocationsOutweighPreference = state.HasQuirk(Quirk.ColocationRanksPromotion);
+        if (colocationsOutweighPreference && colocations.IsPromotionBoundTo(first, node)) score = Score.Infinity;
+        if (colocationsOutweighPreference)
         {
             // The clone's preference for the node never outweighs a colocation that wants the promotion elsewhere.
             var withoutPreference = colocations.AdjustPromotionScore(first, node, score);

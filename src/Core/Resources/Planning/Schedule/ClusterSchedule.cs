@@ -117,19 +117,19 @@ internal sealed class ClusterSchedule
 
         var otherScores = dynamicScores.FindAll(static each => !IsAvoidance(each));
         var withoutAvoidances = Compute(input, otherScores);
-        var related = input.Model.ComponentByResource;
+        var rootByResource = input.Model.ComponentByResource;
         // The sets of related resources that would run on fewer nodes because of an avoidance. Each set is identified
         // by its root, which is its lowest resource index.
         int[] harmedRoots =
         [
-            .. from resource in Enumerable.Range(0, related.Length)
+            .. from resource in Enumerable.Range(0, rootByResource.Length)
                let countWith = withAvoidances.GetFinalActiveNodes(resource).Count
                let countWithout = withoutAvoidances.GetFinalActiveNodes(resource).Count
                where countWith < countWithout
-               select related[resource],
+               select rootByResource[resource],
         ];
         var harmlessScores = dynamicScores.FindAll(each =>
-            !IsAvoidance(each) || !harmedRoots.Contains(related[input.Model.Groups[each.Group].Members[0].Index]));
+            !IsAvoidance(each) || !harmedRoots.Contains(rootByResource[input.Model.Groups[each.Group].Members[0].Index]));
         // Reuse one of the two schedules if all of the avoidances are harmless, or none is.
         if (harmlessScores.Count == dynamicScores.Count) return (withAvoidances, dynamicScores);
         return harmlessScores.Count == otherScores.Count
