@@ -104,7 +104,8 @@ public sealed class Cluster : ICluster, INodeLink
     /// <param name="text">What others can read about the leader under <c>elections/NAME</c>.</param>
     /// <param name="cancellation">Ends the wait.</param>
     public Task<Hold> LeadAsync(string election, string text = "", CancellationToken cancellation = default) =>
-        Hold.AcquireAsync(HoldConnections, new HoldEntry($"elections/{election}", text, IsExclusive: true), cancellation);
+        Hold.AcquireAsync(
+            HoldConnections, new HoldEntry($"elections/{election}", text, IsExclusive: true), cancellation);
 
     /// <summary>
     /// Takes part in an election, and leads for as long as this client renews a lease, which it does in the background.

@@ -139,7 +139,8 @@ internal sealed class DeclarationReader
         }
 
         return new Field(
-            parameter.Name, number, ReadSinceLevel(parameter), cardinality, form, max ?? 0, ReadDefault(parameter, form));
+            parameter.Name, number, ReadSinceLevel(parameter), cardinality, form, max ?? 0,
+            ReadDefault(parameter, form));
     }
 
     /// <summary>

@@ -135,7 +135,8 @@ internal sealed class PacemakerOperator(LabCluster lab, LabShell shell, string s
         {
             _pendingCount--;
             var hasSucceeded = result is { End: ChildEnd.Exited, Code: 0 };
-            if (!hasSucceeded) lab.Report(node: null, CommandTimelineEntries.NoEffect(commandLine, result.LastErrorLine));
+            if (!hasSucceeded)
+                lab.Report(node: null, CommandTimelineEntries.NoEffect(commandLine, result.LastErrorLine));
             onDone?.Invoke(hasSucceeded);
         }));
     }

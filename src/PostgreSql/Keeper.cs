@@ -147,7 +147,8 @@ internal sealed class Keeper : IDisposable
         var (attempt, attemptAge) = _goal.BeginRound(local.Server, _isSettled);
         var input = new CopyInput(
             context.Settings, _self, context.NodesWhere(_ => true),
-            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt, attemptAge)
+            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt,
+            attemptAge)
         {
             NeverSyncNodes = context.NodesWhere(context.Settings.IsNeverSync),
             PromotionTimeout = _goal.PromotionTimeout,

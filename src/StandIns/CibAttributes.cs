@@ -91,7 +91,8 @@ internal static class CibAttributes
         return name.Scope switch
         {
             AttributeName.Transient => cib.GetOrAdd("status").Elements("node_state").FindById(nodeId)
-                ?.GetOrAdd("transient_attributes", "id", nodeId).GetOrAdd("instance_attributes", "id", $"status-{nodeId}"),
+                ?.GetOrAdd("transient_attributes", "id", nodeId)
+                    .GetOrAdd("instance_attributes", "id", $"status-{nodeId}"),
             AttributeName.Permanent => node?.GetOrAdd("instance_attributes", "id", $"nodes-{nodeId}"),
             NodeUtilization => node?.GetOrAdd("utilization", "id", $"nodes-{nodeId}-utilization"),
             ResourceUtilization =>

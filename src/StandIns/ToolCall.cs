@@ -136,7 +136,8 @@ internal sealed class ToolCall
 
         var longName = syntaxEntry.Split('|', '=', '?')[0];
         _options[longName] = value ?? "";
-        if (longName is "include" or "exclude") _sections.AddRange(_options[longName].Split(',').Select(each => (longName, each)));
+        if (longName is "include" or "exclude")
+            _sections.AddRange(_options[longName].Split(',').Select(each => (longName, each)));
     }
 }
 

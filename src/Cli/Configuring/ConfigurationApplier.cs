@@ -124,7 +124,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         var difference = new ConfigurationDifference(current.Cluster, next.Cluster);
         // Note which outdated resources run before the change is sent, so that the report can say what happens to them.
         var status = difference.Outdated.Count == 0 ? null : await cluster.StatusAsync();
-        string[] managedRunningIds = status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
+        string[] managedRunningIds =
+            status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
         var runningIds = status?.Resources.Where(each => each.RunsOn.Any()).Select(each => each.Id) ?? [];
         var decision = await cluster.Client.Configuration.ChangeAsync(
             file, expectedRevision, options with { Timeout = cluster.RemainingTime, Command = terminal.Command },

@@ -62,7 +62,8 @@ internal sealed class PowerCycle
         var target = context.Cluster.FindNode(node) ?? throw Refusal($"there is no node '{node}'");
         node = context.Cluster.NameOf(target);
         var scopedCluster = await context.Bench.ScopeAsync();
-        var level = scopedCluster.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(candidate => candidate.Id == deviceId))
+        var level = scopedCluster.LevelsOf(target)
+            .FirstOrDefault(each => each.Devices.Any(candidate => candidate.Id == deviceId))
             ?? throw Refusal($"{deviceId} does not reach {node}: see 'ocf fence device list {node}'");
         if (level.Devices.Any(each => each.IsWatchdog))
             throw Refusal($"a watchdog has no switch: try it with 'ocf fence {node}'");

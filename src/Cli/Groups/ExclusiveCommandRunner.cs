@@ -126,7 +126,8 @@ internal static class ExclusiveCommandRunner
         // If the guard is killed, its descendants become children of this process, where KillOrphansAsync finds them.
         Libc.AdoptOrphans();
         using var running = new GuardedCommand(
-            command, held.Token, held.LockConnection.Connection, timeouts, timeouts.KillAfterMs ?? held.GraceMs, variables: []);
+            command, held.Token, held.LockConnection.Connection, timeouts, timeouts.KillAfterMs ?? held.GraceMs,
+            variables: []);
         started = running;
         using var endSource = CancellationTokenSource.CreateLinkedTokenSource(signals.Token, stop);
         await using var endRegistration =

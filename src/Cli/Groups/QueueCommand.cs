@@ -28,7 +28,8 @@ internal static class QueueCommand
             HelpName = "ORDER",
         };
         order.AcceptOnlyFromAmong("default", "strict", "loose");
-        var program = ExclusiveCommandRunner.CreateCommandArgument("What to run for each message, after '--': 0 finishes it");
+        var program =
+            ExclusiveCommandRunner.CreateCommandArgument("What to run for each message, after '--': 0 finishes it");
         return new Command("queue", "Give each message to one of several workers")
         {
             ClientCommand.Create("put", "Add a message to a queue", [queue, text], (parsed, cluster, stop) =>

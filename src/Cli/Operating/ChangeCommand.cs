@@ -109,9 +109,11 @@ internal static class ChangeCommand
             // A forced promotion gives up data, so always show the loss to the operator first.
             if (command.Action == OperatorAction.ForcePromote)
                 Previews.Confirm(
-                    $"{command}", ConsequencesOrThrow(command, await previews.GetAsync(ToPreviewRequest(command))), terminal);
+                    $"{command}", ConsequencesOrThrow(command, await previews.GetAsync(ToPreviewRequest(command))),
+                    terminal);
             // 'ocf node lock' makes a node leave the cluster. If that is the local node, no status follows.
-            var stopsLocalNode = command.Action == OperatorAction.Lock && await IsLocalNodeAsync(command.Node, socket, stop);
+            var stopsLocalNode =
+                command.Action == OperatorAction.Lock && await IsLocalNodeAsync(command.Node, socket, stop);
             var outcome = await RunAsync(command, socket, stop);
             if (!stopsLocalNode) RequireStatus(command, outcome.Status);
             PrintOutcome(command, outcome, terminal);

@@ -37,7 +37,8 @@ internal static class ImpliedCommands
         // members, which the cluster would now restart.
         var isHarmful = command.Action == OperatorAction.Manage && !groupMember.IsManaged && !isDryRun;
         var text =
-            $"{command.Action.ToString().ToLowerInvariant()} the whole group {groupMember.Group}, and so {otherMembers} too";
+            $"{command.Action.ToString().ToLowerInvariant()} the whole group {groupMember.Group}, and so "
+            + $"{otherMembers} too";
         if (isHarmful)
             Previews.Confirm($"{command}", [new Consequence(Consequence.Outage, text, IsHarmful: true)], terminal);
         else terminal.Error.WriteLine($"note: {command}: the cluster will {text}");

@@ -71,7 +71,8 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
             throw new CommandFailure(Cli.ExitCode.Usage, $"'{Resource}' has no agent; name a resource inside it");
         List<AgentAction> actions = [AgentAction.Monitor, AgentAction.Start, AgentAction.Stop];
         if (cluster.Resources[resourceIndex].IsPromotable) actions.AddRange(AgentAction.Promote, AgentAction.Demote);
-        if (cluster.Resources[resourceIndex].AllowsMigration) actions.AddRange(AgentAction.MigrateTo, AgentAction.MigrateFrom);
+        if (cluster.Resources[resourceIndex].AllowsMigration)
+            actions.AddRange(AgentAction.MigrateTo, AgentAction.MigrateFrom);
         var actionNames = actions.ConvertAll(action => action.Word());
         if (!actionNames.Contains(Task))
             throw new CommandFailure(

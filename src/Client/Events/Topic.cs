@@ -199,7 +199,8 @@ public sealed class Topic : ITopic
                 {
                     var (number, text, subject, priority, publisher, node, unixSeconds, id, reference, bytes) = next;
                     DateTimeOffset? time = unixSeconds == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(unixSeconds);
-                    yield return new TopicEvent(number, text, missed[topicIndex], subject, priority, publisher, node, time)
+                    yield return new TopicEvent(
+                        number, text, missed[topicIndex], subject, priority, publisher, node, time)
                     {
                         Topic = positions[topicIndex].Topic, Id = id, Reference = reference, Binary = bytes,
                     };

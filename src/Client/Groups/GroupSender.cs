@@ -15,7 +15,8 @@ namespace Ocf.Client;
 /// An item is a message, a part of a long message, or an action such as a reply or an expulsion. A send puts its items
 /// into a queue, and schedules a flush on the thread pool. The flush writes batches of items as requests, up to
 /// <see cref="MaxOpenRequests"/> unanswered ones. The node's answer to a request completes the tasks of its items, and
-/// schedules the next flush. <paramref name="onRequestOpened"/> is called whenever a request begins to await its answer.
+/// schedules the next flush. <paramref name="onRequestOpened"/> is called whenever a request begins to await its
+/// answer.
 /// </remarks>
 internal sealed class GroupSender(GroupMembership membership, string group, Action? onRequestOpened = null)
     : IThreadPoolWorkItem

@@ -153,7 +153,8 @@ public sealed class LockHold : ILockHold
         // Wait for the answer or the cancellation, without throwing.
         await ((Task)call.FirstAnswer).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // If the caller has cancelled, ask the node to withdraw the conversion. Its answer says which came first.
-        if (!call.FirstAnswer.IsCompleted) await LockConnection.SendRequestAsync(new CancelLock(Call)).ConfigureAwait(false);
+        if (!call.FirstAnswer.IsCompleted)
+            await LockConnection.SendRequestAsync(new CancelLock(Call)).ConfigureAwait(false);
         var outcome = LockCall.GetOutcomeOrThrow(await call.FirstAnswer.ConfigureAwait(false), Name);
         if (outcome == LockOutcome.Cancelled) throw new OperationCanceledException(cancellation);
         var isLost = outcome is LockOutcome.Lost or LockOutcome.Released or LockOutcome.NotFound;

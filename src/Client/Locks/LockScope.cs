@@ -120,7 +120,8 @@ public abstract class LockScope : ILockScope
         TextLimit.Check(name, LockLimits.Name, "the name of a lock", nameof(name));
         var connection = await ConnectAsync(TimeSpan.Zero, cancellation).ConfigureAwait(false);
         var call =
-            await connection.SendRequestAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
+            await connection.SendRequestAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program))
+                .ConfigureAwait(false);
         var response = await call.FirstAnswer.WaitAsync(cancellation).ConfigureAwait(false);
         if (response?.Answer is LocksPurged purged) return purged.Count;
         // Throw the specific error, if the answer has one.

@@ -53,7 +53,8 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
             { Device: not null, Disk: not null } =>
                 ("disk", "and 'device' could each choose another half; remove one of the two"),
             { Witness: not null, AutoTieBreaker: not null } => ("auto-tie-breaker",
-                $"and {witnessKey} could each choose another half; remove it, and set 'tie-breaker' under {witnessKey}"),
+                $"and {witnessKey} could each choose another half; remove it, and set 'tie-breaker' under "
+                + $"{witnessKey}"),
             { Witness: not null, LastManStanding: not null } => ("last-man-standing",
                 $"changes the votes that {witnessKey} counts on; remove one of the two, or use only a 'device' with "
                 + "'algorithm: lms'"),

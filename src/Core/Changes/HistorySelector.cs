@@ -76,7 +76,8 @@ internal sealed class HistorySelector(ChangeContext context)
             case RivalsChanged:
                 UpdateYieldTimer(effects);
                 return;
-            case NewerGenerationSeen { Generation: var next } when _startState.Speaks.Contains(FeatureLevel.Generations):
+            case NewerGenerationSeen { Generation: var next }
+                when _startState.Speaks.Contains(FeatureLevel.Generations):
                 if (ChooseRoleIn(next) is { } role) EnterGeneration(next, role, effects);
                 return;
             case RivalsGone:

@@ -117,7 +117,8 @@ internal static class HealthRoutes
         if (members.Find(each => !LocalStateOf(each).IsRunning()) is { } stoppedMember)
             return $"{stoppedMember.Id} is {LocalStateOf(stoppedMember)}";
         var lastPromotedMember = members.FindLast(each => LocalStateOf(each) == ResourceState.Promoted);
-        if (lastPromotedMember is not null && !HasQuorum(status)) return $"{lastPromotedMember.Id} is Promoted without quorum";
+        if (lastPromotedMember is not null && !HasQuorum(status))
+            return $"{lastPromotedMember.Id} is Promoted without quorum";
         if (lastPromotedMember is not null && role == Unpromoted) return $"{lastPromotedMember.Id} is Promoted";
         // The last member is promoted last and demoted first, so the whole group is promoted only if that member is.
         var isWholeGroupPromoted = lastPromotedMember == members[^1];

@@ -64,7 +64,8 @@ internal sealed class VerdictChanges(TimeProvider time)
         // A forecast of an outage causes a health warning. While the forecast is recomputed it is unknown, so the
         // warning disappears and the health looks OK, although the warning will probably return. In that case wait as
         // long as for an unknown forecast before reporting that the health is OK.
-        var mayWarningReturn = !isForecastKnown && verdict.Level == HealthLevel.Ok && _forecast.Reported != NoOutageText;
+        var mayWarningReturn =
+            !isForecastKnown && verdict.Level == HealthLevel.Ok && _forecast.Reported != NoOutageText;
         var isForecastComplete =
             isForecastKnown && snapshot.Survival.All(each => each.Verdict != SurvivalVerdict.Unknown);
         return

@@ -149,7 +149,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
             "acquire-after", defaultValue: default, TicketsText.GetMinAcquireAfter(ticket, updatedCluster).Time,
             "a site may need that long to stop the resources; use the longest value at all sites");
         _cluster =
-            updatedCluster with { ArbitratedTickets = [.. updatedCluster.ArbitratedTickets, ticket with { AcquireAfter = acquireAfter }] };
+            updatedCluster with { ArbitratedTickets =
+                [.. updatedCluster.ArbitratedTickets, ticket with { AcquireAfter = acquireAfter }] };
 
         bool HasUnsupportedLossPolicy(TicketConstraint each) =>
             each.Ticket == name.Value && each.LossPolicy is "freeze" or TicketConstraint.Fences;

@@ -107,9 +107,9 @@ internal static partial class ShellLexer
     }
 
     /// <summary>
-    /// Returns the index of the line that ends the here-document which the line at index <paramref name="commandIndex"/>
-    /// opens. Returns that index itself if the line opens none. In text that was copied from a terminal, the lines of
-    /// the document begin with the prompt '&gt;'.
+    /// Returns the index of the line that ends the here-document which the line at index
+    /// <paramref name="commandIndex"/> opens. Returns that index itself if the line opens none. In text that was copied
+    /// from a terminal, the lines of the document begin with the prompt '&gt;'.
     /// </summary>
     public static int FindLastLineOfDocument(string[] lines, int commandIndex)
     {

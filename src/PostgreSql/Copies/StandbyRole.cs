@@ -86,7 +86,8 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         var history = _wal.ReadHistoryUpTo(_position);
         Details = new CopyDetails
         {
-            History = history, StallDuration = _stallTimer.Elapsed, IdleDuration = _idleTimer.Elapsed, IsAttached = isAttached,
+            History = history, StallDuration = _stallTimer.Elapsed, IdleDuration = _idleTimer.Elapsed,
+            IsAttached = isAttached,
             // The newest history file is of a later timeline than any of the WAL. False while the end is not final.
             HasHistoryWithoutWal = newest > _finalEnd?.TargetTimeline,
         };
@@ -258,4 +259,5 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
 /// <param name="ReplayedLsn">The end of the replayed WAL.</param>
 /// <param name="ReceivedLsn">The end of the received WAL.</param>
 /// <param name="StartupProcessId">The id of the startup process.</param>
-internal sealed record ReplayStatus(ulong ReplayedLsn, ulong ReceivedLsn, bool IsStreaming, int? StartupProcessId, bool IsPaused);
+internal sealed record ReplayStatus(
+    ulong ReplayedLsn, ulong ReceivedLsn, bool IsStreaming, int? StartupProcessId, bool IsPaused);

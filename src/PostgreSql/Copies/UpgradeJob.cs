@@ -70,7 +70,8 @@ internal sealed class UpgradeJob(
         var neededCopies = beforeUpgrade?.FindCompleteCopies(procedure.Nodes);
         var neededHere = neededCopies?.Where(each => each.Node == self).ToList();
         if (neededHere is not [var needed]) return;
-        if (!oldPaths.HasData) throw new IOException($"the data of version {place.Version} is gone from {oldPaths.Data}");
+        if (!oldPaths.HasData)
+            throw new IOException($"the data of version {place.Version} is gone from {oldPaths.Data}");
         var copy = new DataFolder(oldPaths).Observe();
         if (copy.Data != CopyData.Whole || copy.Id != needed.Id)
             throw new IOException($"{oldPaths.Data} no longer has the copy from before the upgrade"
@@ -101,7 +102,8 @@ internal sealed class UpgradeJob(
         }
 
         var hasOwnOldCopy =
-            oldPaths.Data != paths.Data && oldPaths.Owner == server.Context.Resource && File.Exists(oldPaths.Config) && oldPaths.HasData;
+            oldPaths.Data != paths.Data && oldPaths.Owner == server.Context.Resource && File.Exists(oldPaths.Config)
+                && oldPaths.HasData;
         if (!hasOwnOldCopy) return;
         new CarriedFiles(paths).Collect(new(oldPaths, server.OperatorSettings.Common), server.Context.Options.Port);
     }
@@ -130,7 +132,8 @@ internal sealed class UpgradeJob(
         staged.Check();
         var upgrade = new PgUpgrade(paths, oldPaths, paths, _context.Options.User);
         upgrade.Prepare(
-            work.Programs, staged.Data, staged.Wal, $"{new CarriedFiles(paths).Settings}\n{server.OperatorSettings.Common}");
+            work.Programs, staged.Data, staged.Wal,
+            $"{new CarriedFiles(paths).Settings}\n{server.OperatorSettings.Common}");
         // The old server will archive nothing more, so move its unarchived WAL into the agent's queue.
         new ArchiveQueue(oldPaths).EnqueueReady();
         try
@@ -153,7 +156,8 @@ internal sealed class UpgradeJob(
     }
 
     /// <summary>Whether the data directory has a database that somebody has used, or any foreign files.</summary>
-    private static bool IsInUse(ServerPaths newPaths) => newPaths.HasData ? !new DataFolder(newPaths).IsPristine : HasFiles(newPaths);
+    private static bool IsInUse(ServerPaths newPaths) =>
+        newPaths.HasData ? !new DataFolder(newPaths).IsPristine : HasFiles(newPaths);
 
     private static bool HasFiles(ServerPaths newPaths) =>
         ServerFiles.ListEntries(newPaths.Data).Any(entry => !OwnedFiles.IsAllowedWhenEmpty(entry));

@@ -63,7 +63,8 @@ internal sealed class WalFetch(
             Install(file, name, control);
             // Install the history files last. A server that has a history file before any WAL of that timeline would
             // be reported with CopyDetails.HasHistoryWithoutWal.
-            for (; lastInstalledHistory < checkedTimeline; lastInstalledHistory++) InstallHistory(lastInstalledHistory + 1);
+            for (; lastInstalledHistory < checkedTimeline; lastInstalledHistory++)
+                InstallHistory(lastInstalledHistory + 1);
         }
     }
 
@@ -86,7 +87,8 @@ internal sealed class WalFetch(
     private string? Fetch(string name, ulong segmentSize)
     {
         var file = Path.Combine(paths.Wal, "xlogtemp.0");
-        return _archive.Fetch(name, cancellation, file) ?? (source.TryFetchUnarchived(name, segmentSize, file) ? file : null);
+        return _archive.Fetch(name, cancellation, file)
+            ?? (source.TryFetchUnarchived(name, segmentSize, file) ? file : null);
     }
 
     /// <summary>

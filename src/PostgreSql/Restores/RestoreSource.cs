@@ -343,7 +343,8 @@ internal sealed class RestoreSource(
     private string DescribeHolder(WalPosition knownEnd)
     {
         if (_goal.Target is { Kind: RestoreTargetKind.Lsn }) return "";
-        return Array.Find(context.Nodes, each => each.Id == facts.Known.Holder) is { } node && knownEnd == facts.Known.End
+        return Array.Find(context.Nodes, each => each.Id == facts.Known.Holder) is { } node
+            && knownEnd == facts.Known.End
             ? $", which the copy on {node.Name} has reached"
             : ", which the database has reached";
     }

@@ -164,7 +164,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public void StartClosed()
     {
         PrepareStart(SyncRule.Alone, upstream: "");
-        if (OperatorSettings.Error != "") throw new IOException($"the configuration does not load: {OperatorSettings.Error}");
+        if (OperatorSettings.Error != "")
+            throw new IOException($"the configuration does not load: {OperatorSettings.Error}");
         LaunchClosed();
     }
 

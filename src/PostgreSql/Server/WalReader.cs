@@ -16,7 +16,8 @@ namespace Ocf.PostgreSql;
 /// Called with the number of each segment before it is opened, to put its file into the folder.
 /// </param>
 internal sealed class WalReader(
-    string folder, ControlFile control, TimelineHistory targetHistory, Action<ulong>? provideSegment = null) : IDisposable
+    string folder, ControlFile control, TimelineHistory targetHistory,
+    Action<ulong>? provideSegment = null) : IDisposable
 {
     // Byte offsets in a page header: the flags, the page's own position, and the remaining length of a record that
     // continues from the previous page. Then the header's size, which is larger on the first page of a segment.

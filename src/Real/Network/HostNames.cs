@@ -73,7 +73,8 @@ internal sealed class HostNames
     /// </summary>
     public Task PrepareAsync(ClusterConfiguration cluster, NodeId self)
     {
-        var ownNamesWithoutLocalAddress = GetHostNames(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name)));
+        var ownNamesWithoutLocalAddress =
+            GetHostNames(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name)));
         return LookUpAsync(ownNamesWithoutLocalAddress.Union(UnresolvedNames(cluster)));
     }
 
@@ -85,7 +86,8 @@ internal sealed class HostNames
     /// <returns>Whether an address has changed.</returns>
     public async Task<bool> RefreshAsync(ClusterConfiguration cluster, NodeId self, NodeSet reachable)
     {
-        var silent = GetHostNames(cluster, cluster.AllNodes).Except(GetHostNames(cluster, reachable & cluster.AllNodes));
+        var silent =
+            GetHostNames(cluster, cluster.AllNodes).Except(GetHostNames(cluster, reachable & cluster.AllNodes));
         string[] own = [.. GetHostNames(cluster, NodeSet.Of(self))];
         var peerLookup = LookUpAsync(silent.Except(own).Union(UnresolvedNames(cluster)));
         var ownLookup = LookUpAsync(reachable.IsEmpty ? own : [], mustBeLocal: true);

@@ -303,8 +303,9 @@ internal sealed class ClusterFilePort(
         await hosts.LookUpAsync(names).ConfigureAwait(false);
         // Problems with agents and databases do not reject the file. The first is added to the reply's warning (Doubt).
         var agentWarning = await node.ReplacedAgents.FindMissingAsync(_installed, file.Cluster).ConfigureAwait(false);
-        agentWarning ??= await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, IsActiveAsync)
-            .ConfigureAwait(false);
+        agentWarning ??=
+            await node.Parameters.FindBrokenDatabaseAsync(_installed, file.Cluster, node.Self, IsActiveAsync)
+                .ConfigureAwait(false);
         var trialResult = await _serialQueue.StartNew(() =>
         {
             if (_isStopped) return null;
@@ -562,7 +563,8 @@ internal sealed class ClusterFilePort(
     private string[] GetNewHostNames(ClusterConfiguration next)
     {
         var installed = _installed;
-        return [.. HostNames.GetHostNames(next, next.AllNodes).Except(HostNames.GetHostNames(installed, installed.AllNodes))];
+        return [.. HostNames.GetHostNames(next, next.AllNodes)
+            .Except(HostNames.GetHostNames(installed, installed.AllNodes))];
     }
 
     /// <summary>Switches to changed addresses, saves them, and logs each new problem with a host name.</summary>
@@ -573,7 +575,8 @@ internal sealed class ClusterFilePort(
         List<string> faults = [.. hosts.UnresolvedNames(_installed).Select(HostNames.DescribeUnresolved)];
         try
         {
-            if (haveAddressesChanged && node.Network.PrepareFor(hosts.EndPointsOf(_installed, node.Self)) is { } addresses)
+            if (haveAddressesChanged
+                && node.Network.PrepareFor(hosts.EndPointsOf(_installed, node.Self)) is { } addresses)
             {
                 var all = addresses.EndPoints.Networks.SelectMany(each => each).Where(each => each is not null);
                 log.Notice("network", $"a host name has a new address; the nodes are at {string.Join(", ", all)}");

@@ -147,7 +147,8 @@ internal sealed class NodeIncarnation(
         var stopped = port.StopAsync();
         await stopped.WaitAsync(WriteTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (stopped.IsCompleted)
-            return end ?? new IncarnationEnd(Code: 0, port.Running, _incarnationKnownToPeers) { IsUnwritten = port.IsUnwritten };
+            return end ?? new IncarnationEnd(
+                Code: 0, port.Running, _incarnationKnownToPeers) { IsUnwritten = port.IsUnwritten };
         log.Error("end", $"{options.ConfigPath} or its key has not answered within {WriteTimeout.TotalSeconds} s");
         // Keep the exit code if the process was to end anyway.
         if (end is { Next: null } exit) return exit;
@@ -206,7 +207,8 @@ internal sealed class NodeIncarnation(
         };
         events.IncarnationEnded += reason =>
         {
-            if (reason is IncarnationRefused refused) _incarnationKnownToPeers = Math.Max(_incarnationKnownToPeers, refused.Last);
+            if (reason is IncarnationRefused refused)
+                _incarnationKnownToPeers = Math.Max(_incarnationKnownToPeers, refused.Last);
             if (reason is UnfencingLearned learned) UnfencingAgents.Learn(learned.Agent);
             _ended.TrySetResult(null);
         };

@@ -69,7 +69,8 @@ public static class NodeProcess
             var settings = parseFile(file, options.ConfigPath);
             LogRemarks(settings.Remarks, startupLog);
             if (settings.Cluster is null) return NodeExitCode.BadConfiguration;
-            var incarnation = new NodeIncarnation(options, parseFile, log, signals) { PreviousEnd = end, Guard = guard };
+            var incarnation =
+                new NodeIncarnation(options, parseFile, log, signals) { PreviousEnd = end, Guard = guard };
             // An incarnation normally waits for an address that the machine does not have yet. A node that has run must
             // not wait for a changed address, because its resources are still running. It fails at once instead, and
             // the catch below goes back to the previous file.

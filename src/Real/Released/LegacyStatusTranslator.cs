@@ -77,11 +77,12 @@ internal static class LegacyStatusTranslator
     }
 
     /// <summary>Builds a group's status from its first resource, which carries the values of the group.</summary>
-    private static GroupStatus TranslateGroup(ResourceSummary first) => new(first.Group, first.IsDisabled, first.Obstacle)
-    {
-        Unmanaged = !first.IsManaged,
-        InClone = first.InClone is { } clone ? new(clone.Id, clone.IsUnique, clone.IsPromotable) : null,
-    };
+    private static GroupStatus TranslateGroup(ResourceSummary first) =>
+        new(first.Group, first.IsDisabled, first.Obstacle)
+        {
+            Unmanaged = !first.IsManaged,
+            InClone = first.InClone is { } clone ? new(clone.Id, clone.IsUnique, clone.IsPromotable) : null,
+        };
 
     private static LocationStatus Translate(LocationSummary location) =>
         new(location.Id, location.Resource, location.Node, location.Score)

@@ -355,7 +355,8 @@ internal sealed class ScenarioRun
         _scenarioResults = FinishClaimsAndMeters(new TimeSpan(now));
         if (_scenarioResults.Claims.Any(each => each.Verdict != Verdict.Held)) return false;
         var administrator = _options.HasOperator ? new SimAdministrator(_world, _stage, _invariants.Excuse) : null;
-        _epilogue = new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _lastActivityAt >= QuietPeriod);
+        _epilogue =
+            new Epilogue(_world, _facts, _invariants, administrator, isAtRest: now - _lastActivityAt >= QuietPeriod);
         var hasEndedAtOnce = _epilogue.Advance(new TimeSpan(now), isCalm: true);
         if (hasEndedAtOnce) return false;
         _limit = new TimeSpan(now) + Epilogue.Limit;
@@ -390,7 +391,8 @@ internal sealed class ScenarioRun
     private bool AreInvariantsComplete(long now) => _invariants.IsComplete(new TimeSpan(now) - _steps.LastActivity);
 
     private bool HasBeenQuiet(long now) =>
-        now - _lastActivityAt >= QuietPeriod || (_advancePrograms is not null && now - _lastIncompleteAt >= MaxTimeAfterWork);
+        now - _lastActivityAt >= QuietPeriod
+            || (_advancePrograms is not null && now - _lastIncompleteAt >= MaxTimeAfterWork);
 
     private bool IsSettled(long now) => AreInvariantsComplete(now) && HasBeenQuiet(now) && _claims.AllDecided
         && _world.Configuration.RemoteNodes.Where(IsAboutToDetach).IsEmpty && !HasLatentFault() && now >= _earliestEnd;

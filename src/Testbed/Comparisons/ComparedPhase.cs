@@ -160,7 +160,8 @@ internal sealed record ComparedPhase(
     private IEnumerable<(RecordedCall Pacemaker, RecordedCall Ocf)> PairFencings()
     {
         return FencingsAsCalls(Pacemaker)
-            .Join(FencingsAsCalls(Ocf), fencing => fencing.Node, fencing => fencing.Node, (theirs, ours) => (theirs, ours));
+            .Join(FencingsAsCalls(Ocf), fencing => fencing.Node, fencing => fencing.Node, (theirs, ours) =>
+                (theirs, ours));
 
         // The subject of a fencing is the node that was fenced.
         static IEnumerable<RecordedCall> FencingsAsCalls(Reaction stack) =>

@@ -242,7 +242,8 @@ internal sealed class FindingAttributor(PacemakerOrigin origin, RehearsedCluster
         if (enabledDevices.Find(each => FindImported(each) is null) is { } missing)
             return Undecided($"Pacemaker also has the fence device {IdOf(missing)}, which the import has left out");
         var remark = origin.FindRemark(ImportImpact.Fencing, each =>
-            each.Name == "fencing-level" || (enabledDevices.Contains(each) && FindImported(each) is { IsWatchdog: false }));
+            each.Name == "fencing-level"
+                || (enabledDevices.Contains(each) && FindImported(each) is { IsWatchdog: false }));
         return UndecidedIfChanged(remark);
 
         FencingDevice? FindImported(XElement device) =>

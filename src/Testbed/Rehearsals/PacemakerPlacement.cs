@@ -65,7 +65,8 @@ internal sealed class PacemakerPlacement(PacemakerOrigin origin, RehearsedCluste
             HasQuorum = true,
             Tickets = [.. input.TicketConstraints.Select(
                 each => new TicketState(each.Ticket, Granted: true, Standby: false)).Distinct()],
-            Nodes = [.. input.Nodes.Select(node => node with { Attributes = [CreateAttributeOverrides(node), .. node.Attributes] })],
+            Nodes = [.. input.Nodes
+                .Select(node => node with { Attributes = [CreateAttributeOverrides(node), .. node.Attributes] })],
             Status =
             [
                 .. input.Nodes.Where(node => node.Kind != NodeKind.Remote).Select(node =>

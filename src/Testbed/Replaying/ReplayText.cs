@@ -23,7 +23,8 @@ internal sealed class ReplayText(TimeMachine timeMachine, Scenario scenario, Ter
         if (events.Count == 0) _output.WriteLine("before the first event");
         else if (timeMachine.Event > events.Count) _output.WriteLine($"event {HumanFormat.Number(timeMachine.Event)}");
         else _output.WriteLine(Describe(events[^1]));
-        foreach (var change in timeMachine.Story.Where(change => change.Number == timeMachine.Event)) ShowKeyEvent(change);
+        foreach (var change in timeMachine.Story.Where(change => change.Number == timeMachine.Event))
+            ShowKeyEvent(change);
         if (timeMachine.Bug != "")
             _output.WriteLine(terminal.ColorFailure($"  the run ends with a bug of Ocf: {timeMachine.Bug}"));
         else if (timeMachine.IsOver) _output.WriteLine("  the run is over");

@@ -87,7 +87,8 @@ internal sealed class EventColumns
         WriteColumn(json, "o", _keptIndexes.Select(eventIndex => EventAt(eventIndex).Component + 1L));
         WriteColumn(json, "p", _keptIndexes.Select(eventIndex => (long)PayloadOf(EventAt(eventIndex).Content)));
         WriteColumn(json, "w", _keptIndexes.Select(eventIndex => (long)HandlersOf(eventIndex)));
-        WriteColumn(json, "u", _keptIndexes.Where(IsUnhandledMessage).Select(eventIndex => (long)_positions[eventIndex + 1]));
+        WriteColumn(
+            json, "u", _keptIndexes.Where(IsUnhandledMessage).Select(eventIndex => (long)_positions[eventIndex + 1]));
         WriteLost(json);
         _types.Write(json, "types");
         _payloads.Write(json, "payloads");
@@ -172,7 +173,8 @@ internal sealed class EventColumns
 
     private static bool IsHeartbeat(Event? content) => PageWords.GetCategory(content) == PageWords.Heartbeat;
 
-    private bool IsUnhandledMessage(int eventIndex) => EventAt(eventIndex).Kind == RecordedKind.Message && _firstStep[eventIndex + 1] == 0;
+    private bool IsUnhandledMessage(int eventIndex) =>
+        EventAt(eventIndex).Kind == RecordedKind.Message && _firstStep[eventIndex + 1] == 0;
 
     /// <summary>
     /// Describes which components handled the event, and what each received. Returns the text's index plus one, or 0

@@ -30,7 +30,8 @@ internal static class ApplicationWorker
     private static int Main(string[] arguments)
     {
         if (arguments
-            is not [var assembly, var typeName, var command, var inputFile, var failureFolder, .. var optionalArguments])
+            is not [var assembly, var typeName, var command, var inputFile, var failureFolder,
+                .. var optionalArguments])
         {
             Console.Error.WriteLine("usage: Ocf.Testing.dll ASSEMBLY TYPE run|replay|explore=N FILE FOLDER [REPORT]");
             return UsageExitCode;

@@ -42,7 +42,8 @@ internal sealed class DevCluster(string folder, int nodeCount, bool hasMonitors,
             while (!await IsFormedAsync(signals.Token)) await WaitAndCheckMachinesAsync(signals.Token);
             UpdateSocketLink();
             var clock = Stopwatch.StartNew();
-            while (_machines.Any(IsMonitorStarting) && clock.Elapsed < MonitorTimeout) await WaitAndCheckMachinesAsync(signals.Token);
+            while (_machines.Any(IsMonitorStarting) && clock.Elapsed < MonitorTimeout)
+                await WaitAndCheckMachinesAsync(signals.Token);
             PrintReadyMessage(firstPort);
 
             // Only cancellation or the death of a machine's process ends this loop.

@@ -18,7 +18,8 @@ namespace Ocf.Changes;
 /// <c>Again</c> another round follows, after <c>Blocked</c> only until the timeout, and after <c>Refused</c> none.
 /// </remarks>
 /// <param name="componentsForCheck">This node's components if the round is only a check; else null.</param>
-internal sealed class NodeRemovalRound(ProcedureDependencies dependencies, Procedure procedure, Stack? componentsForCheck)
+internal sealed class NodeRemovalRound(
+    ProcedureDependencies dependencies, Procedure procedure, Stack? componentsForCheck)
     : ProcedureRound(dependencies, procedure, isCheck: componentsForCheck is not null)
 {
     // The command that makes the node leave, and the event that reports its end.

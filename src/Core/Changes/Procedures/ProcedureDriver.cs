@@ -208,7 +208,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         }
         if (_round.Result is not null) return;
         _round.Advance(effects);
-        var isRotationStepSlow = procedure.Goal.Kind == ProcedureKind.RotateKey && now - _currentStep.Since >= MaxRotationStep;
+        var isRotationStepSlow =
+            procedure.Goal.Kind == ProcedureKind.RotateKey && now - _currentStep.Since >= MaxRotationStep;
         if (GetStateAfterRound(_round.Result, isOverdue, isRotationStepSlow) is { } state)
             EnterState(state, procedure, _round.Remarks, effects);
     }
@@ -250,17 +251,18 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     private ProcedureState FailureState => NodeBeingRemoved is null ? ProcedureState.Refused : ProcedureState.Abandoned;
 
     /// <summary>
-    /// Returns the state that the procedure enters after a round, or null to keep its state. <paramref name="roundResult"/> is
-    /// null while the round is still running.
+    /// Returns the state that the procedure enters after a round, or null to keep its state.
+    /// <paramref name="roundResult"/> is null while the round is still running.
     /// </summary>
-    private ProcedureState? GetStateAfterRound(RoundResult? roundResult, bool isOverdue, bool isRotationStepSlow) => roundResult switch
-    {
-        RoundResult.Reached => ProcedureState.Done,
-        RoundResult.Refused when RunsNewestRevision => FailureState,
-        RoundResult.Blocked when isOverdue => FailureState,
-        not null when isOverdue || isRotationStepSlow => ProcedureState.Stalled,
-        _ => null,
-    };
+    private ProcedureState? GetStateAfterRound(RoundResult? roundResult, bool isOverdue, bool isRotationStepSlow) =>
+        roundResult switch
+        {
+            RoundResult.Reached => ProcedureState.Done,
+            RoundResult.Refused when RunsNewestRevision => FailureState,
+            RoundResult.Blocked when isOverdue => FailureState,
+            not null when isOverdue || isRotationStepSlow => ProcedureState.Stalled,
+            _ => null,
+        };
 
     private void EnterState(ProcedureState state, Procedure procedure, IEnumerable<Objection> remarks, Effects effects)
     {

@@ -108,7 +108,8 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     /// <summary>Asks the members whether this node is still removed, and sets the timer to ask again.</summary>
     private void RequestStageFromMembers(Effects effects)
     {
-        effects.Send(context.Configuration.MemberNodes - context.Self, new StageWanted(IsStopping: !_hasStoppedResources));
+        effects.Send(
+            context.Configuration.MemberNodes - context.Self, new StageWanted(IsStopping: !_hasStoppedResources));
         _timerId = context.NextId();
         effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
     }
@@ -138,7 +139,8 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
             (report.Revision, report.Position).CompareTo((_latestStage.Revision, _latestStage.Position)) < 0;
         if (isOutdatedRemoval || isOlderThanLast) return;
         AdoptStage(report, effects);
-        if (report.Stage == NodeStage.Learner && !_startedAsRemoved && !_isLeaving) AnswerAsLearner(from, report, effects);
+        if (report.Stage == NodeStage.Learner && !_startedAsRemoved && !_isLeaving)
+            AnswerAsLearner(from, report, effects);
     }
 
     /// <summary>Makes the reported stage the latest. It is persisted only if this node is or was removed.</summary>

@@ -281,7 +281,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var isKnownToHaveNoState = _hasConfirmedQuorum && !hasState;
         var isIncomplete = !_wasCurrent && !isKnownToHaveNoState;
         var answer = new AttributesListed(
-            _selfName, _hasConfirmedQuorum, level, hasState && isBehind, nodes, Attributes: [], _generation, isIncomplete);
+            _selfName, _hasConfirmedQuorum, level, hasState && isBehind, nodes, Attributes: [], _generation,
+            isIncomplete);
         // This node's committed transient attributes do not count while they belong to an earlier boot.
         var visibleNodes = _committedBootId == _bootId ? members : members - self;
         var parts = GetVisibleAttributes(visibleNodes)

@@ -132,10 +132,11 @@ internal sealed class LockClients(
             new TakeLock(open.Name, LockMode.Null, InfiniteTimeout, open.Text, Owner: "") { Call = open.Call };
         var ownLock = locks.Add(key, lockRequest, parent: null, now);
         ownLock.IsPrivileged = open.Needs == ClientAccess.Administer;
-        var request = new PendingLockRequest(lockRequest.Mode, Flags: default, InfiniteTimeout, encodedRules?.Content, now)
-        {
-            Call = open.Call, IsTry = open.IsNew,
-        };
+        var request =
+            new PendingLockRequest(lockRequest.Mode, Flags: default, InfiniteTimeout, encodedRules?.Content, now)
+            {
+                Call = open.Call, IsTry = open.IsNew,
+            };
         requests.Submit(ownLock, request, effects);
         return null;
     }

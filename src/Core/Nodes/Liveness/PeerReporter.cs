@@ -128,7 +128,8 @@ internal sealed class PeerReporter(
         // With redundant networks, each network to each peer counts as a link. Otherwise each lossy peer counts as one.
         if (Networks is { } networkMonitor)
         {
-            var impairedPerNetwork = networkMonitor.Names.Select((_, i) => networkMonitor.FindImpairedPeers(i, detector.Hears).Count);
+            var impairedPerNetwork =
+                networkMonitor.Names.Select((_, i) => networkMonitor.FindImpairedPeers(i, detector.Hears).Count);
             values.Add(ImpairedLinks.CreateValue(impairedPerNetwork.Sum()));
         }
         else if ((detector.Lossy & detector.Hears) is { IsEmpty: false } lossy)

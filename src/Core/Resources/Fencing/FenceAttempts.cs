@@ -362,7 +362,8 @@ internal sealed class FenceAttempts(
 
         // The choice of the executor considers which members have failed to check a device of this level.
         var membersWithFailedCheck = NodeSet.Empty;
-        foreach (var device in attempt.ChooseLevel(levels)?.Devices ?? []) membersWithFailedCheck |= _membersWithFailedCheck[device.Index];
+        foreach (var device in attempt.ChooseLevel(levels)?.Devices ?? [])
+            membersWithFailedCheck |= _membersWithFailedCheck[device.Index];
         if (attempt.ChooseExecutor(view, state.Self, levels.Count, membersWithFailedCheck) is not { } executor)
         {
             EndTry(now, attempt, FenceOutcome.Failed, "no other member is left to do it", effects);

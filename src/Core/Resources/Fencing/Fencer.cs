@@ -540,7 +540,8 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
                 break;
             case (FenceResult result, var objection):
                 ReportResult(
-                    now, objection is null ? result : result with { Outcome = FenceOutcome.Failed, Text = objection }, effects);
+                    now, objection is null ? result : result with { Outcome = FenceOutcome.Failed, Text = objection },
+                    effects);
                 break;
             case (FenceNode request, { } objection):
                 effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, objection));

@@ -253,7 +253,8 @@ internal abstract class LocalResourceRegistry
             .ToArray();
         foreach (var (resource, _) in deleted) _orphans.Add(resource.Definition.Id, resource);
         ManagementState = CarryOverManagementState(next, renamed);
-        BuildIndex(next, (member, group, isProbingDisabled) => GetOrCreateResource(member, group, isProbingDisabled, effects));
+        BuildIndex(
+            next, (member, group, isProbingDisabled) => GetOrCreateResource(member, group, isProbingDisabled, effects));
 
         // Link each deleted resource to its successor: the renamed resource, or else a new one with the same
         // dependents.
@@ -389,7 +390,8 @@ internal abstract class LocalResourceRegistry
     /// Returns the local resource for a definition of the next configuration: the existing one, an orphan with that id,
     /// or a new one.
     /// </summary>
-    private LocalResource GetOrCreateResource(Resource next, ResourceGroup group, bool isProbingDisabled, Effects effects)
+    private LocalResource GetOrCreateResource(
+        Resource next, ResourceGroup group, bool isProbingDisabled, Effects effects)
     {
         if (Find(next.Id) is { } existing)
         {

@@ -57,7 +57,9 @@ internal static class MonitorResultHandler
     /// <param name="resources">The resources of this node.</param>
     /// <param name="resource">The running resource that has failed.</param>
     /// <param name="reason">Why it has failed, as text.</param>
-    /// <param name="failedAction">The failed monitor call; null if something else, such as a health report, found it.</param>
+    /// <param name="failedAction">
+    /// The failed monitor call; null if something else, such as a health report, found it.
+    /// </param>
     /// <param name="ban">Where the failure forbids the resource to run.</param>
     /// <param name="effects">Receives the reports and timers.</param>
     public static void ApplyMonitorFailure(

@@ -114,7 +114,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
             health.PendingFailure = null;
             effects.Raise(failure with { Resource = resource.Definition.Index });
             var ban = failure.LeavesNode ? ResourceBan.Here : ResourceBan.None;
-            MonitorResultHandler.ApplyMonitorFailure(resources, resource, failure.Reason, failedAction: null, ban, effects);
+            MonitorResultHandler.ApplyMonitorFailure(
+                resources, resource, failure.Reason, failedAction: null, ban, effects);
             autonomousStops.Advance(effects);
         }
 

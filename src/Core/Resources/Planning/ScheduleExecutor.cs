@@ -304,7 +304,8 @@ internal sealed class ScheduleExecutor
     {
         var component = _model.ComponentByResource[step.Resource];
         Invariant.That(component <= step.Resource);
-        if (_hasUnscheduledAction[component] || PlacementLock.MustWaitForLock(_model.GroupOf(step.Resource), _situation))
+        if (_hasUnscheduledAction[component]
+            || PlacementLock.MustWaitForLock(_model.GroupOf(step.Resource), _situation))
             return false;
         // While the targets are provisional, only a group that has been placed before may start.
         if (step.Action == AgentAction.Start && _awaitsProbes
@@ -426,7 +427,9 @@ internal sealed class ScheduleExecutor
         var unknown = table.In(resource, ResourceState.Unknown) & _situation.Members;
         if (!unknown.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForProbe, unknown, resource);
         var toFence =
-            _plan.Fence.Overlaps(_situation.Members) ? _stepGuard.GetPossiblyActiveNodes(resource) & _plan.Fence : default;
+            _plan.Fence.Overlaps(_situation.Members)
+                ? _stepGuard.GetPossiblyActiveNodes(resource) & _plan.Fence
+                : default;
         if (!toFence.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForFencing, toFence, resource);
         var blocked = GetMembersDemanding(resource, OnFail.Block);
         if (!blocked.IsEmpty) return CreateFailureObstacle(ObstacleKind.Blocked, blocked, resource);

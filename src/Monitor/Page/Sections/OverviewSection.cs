@@ -75,7 +75,8 @@ internal sealed class OverviewSection(Assessment cluster)
     private Html RenderResourcesTile()
     {
         var resources = cluster.Resources;
-        if (resources.Length == 0) return RenderTile("resources", "Resources", HealthLevel.Inactive, "none", "configured");
+        if (resources.Length == 0)
+            return RenderTile("resources", "Resources", HealthLevel.Inactive, "none", "configured");
         // The health levels are ordered by severity, so a level above Ok is a problem.
         var runningUnhealthy = resources.Count(each => each.Level > HealthLevel.Ok && each.Resource.RunsOn.Any());
         var disabled = resources.Count(each => each.Level == HealthLevel.Inactive);
@@ -84,7 +85,8 @@ internal sealed class OverviewSection(Assessment cluster)
         if (runningUnhealthy > 0) note = $"running, {runningUnhealthy:N0} to check";
         else if (disabled > 0) note = $"running, {disabled:N0} more idle";
         var worstLevel = resources[0].Level; // The resources are sorted worst first.
-        return RenderTile("resources", "Resources", worstLevel, $"{running:N0} of {resources.Length - disabled:N0}", note);
+        return RenderTile(
+            "resources", "Resources", worstLevel, $"{running:N0} of {resources.Length - disabled:N0}", note);
     }
 
     private Html RenderFencingTile()
@@ -95,7 +97,8 @@ internal sealed class OverviewSection(Assessment cluster)
         if (deviceLevels.Length == 0)
             return RenderTile("fencing", "Fence devices", HealthLevel.Inactive, "none", "reported");
         var usable = deviceLevels.Count(each => each == HealthLevel.Ok);
-        return RenderTile("fencing", "Fence devices", deviceLevels.Max(), $"{usable} of {deviceLevels.Length}", "usable");
+        return RenderTile(
+            "fencing", "Fence devices", deviceLevels.Max(), $"{usable} of {deviceLevels.Length}", "usable");
     }
 
     /// <summary>Renders the forecast of whether all services would survive the failure of any one node.</summary>

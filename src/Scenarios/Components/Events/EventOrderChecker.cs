@@ -57,7 +57,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
             ? returnedNumber
             : default(ulong?);
         if (exchanged is PublishEvent update) _published[update.Text] = update;
-        if (exchanged is UseTopic open) client.AcknowledgedPosition = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
+        if (exchanged is UseTopic open)
+            client.AcknowledgedPosition = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
         switch (request)
         {
             case PublishEvent publish when resultNumber is { } number:
@@ -69,7 +70,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
             case UseTopic { Act: TopicAct.Acknowledge, Number: { } number } topicRequest when resultNumber is not null:
                 _cursors[(topicRequest.Topic, topicRequest.Cursor)] = Math.Max(number, client.AcknowledgedPosition);
                 return null;
-            case ReadEvents read when exchanged is EventsTold response && ClusterTopicChecker.IsClusterTopic(read.Topic):
+            case ReadEvents read
+                when exchanged is EventsTold response && ClusterTopicChecker.IsClusterTopic(read.Topic):
                 return _clusterTopics.FindViolation(read, response);
             case ReadEvents read when exchanged is EventsTold response:
                 // A read may cover several topics (Others). Place says which of them this answer is about.

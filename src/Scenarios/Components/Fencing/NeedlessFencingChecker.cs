@@ -115,7 +115,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
                 + $"other end of the "
                 + "lossy link is fenced already";
         var decidedAt = GetDecisionTime(entry);
-        if (ShouldHaveLostRace(entry, decidedAt)) _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
+        if (ShouldHaveLostRace(entry, decidedAt))
+            _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
 
         // A node is "well" if it is healthy and has good links to a majority. It is "faultless" if it is healthy and
         // has no faulty link to a running node. So it is faultless but not well if too few others run for a majority.

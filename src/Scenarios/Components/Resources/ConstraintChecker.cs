@@ -139,11 +139,13 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         var group = GetGroup(begun.Resource);
         var promotedRole = truth.Promotion(begun.Resource);
         var isStopAfterDisable = begun.Action == AgentAction.Stop && truth.DisabledSince(group) < truth.Now;
-        if (!isStopAfterDisable || IsBegunByNodeItself(begun) || promotedRole.StartedOn.Contains(begun.Node)) return null;
+        if (!isStopAfterDisable || IsBegunByNodeItself(begun) || promotedRole.StartedOn.Contains(begun.Node))
+            return null;
         var relatedGroups = RelatedGroups.Find(group, _newest);
         foreach (var node in promotedRole.ActiveOn - promotedRole.DemotedOnRecord)
         {
-            if (StaleDecisionExemption.ExcusesOrder(truth, begun.Order) || _unseenChange.ExcusesDisturbed(relatedGroups))
+            if (StaleDecisionExemption.ExcusesOrder(truth, begun.Order)
+                || _unseenChange.ExcusesDisturbed(relatedGroups))
                 continue;
             if (relatedGroups.Exists(each => IsExcused(begun, new(each.Members[0].Index), node))) continue;
             return $"its primary on {_newest.NameOf(node)} has yet to be demoted";

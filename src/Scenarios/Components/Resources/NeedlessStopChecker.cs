@@ -56,7 +56,8 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         {
             var hasLostQuorum = UpdateAndCheckQuorumLoss(node);
             if (HasReasonToStopAll(node, hasLostQuorum, healthy, lagging)) mayStopAll += node;
-            else if (hasLostQuorum && _quorumLossExemptions.TryExplain(node, HasRestarted(node), healthy)) inDoubt += node;
+            else if (hasLostQuorum && _quorumLossExemptions.TryExplain(node, HasRestarted(node), healthy))
+                inDoubt += node;
         }
 
         _mayStopAll.SetActive(mayStopAll);

@@ -38,7 +38,8 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     /// Whether the run has shown the invariant. It has not if an outage is still open, if constraints have kept a
     /// service from the survivors, or if an operator has intervened during an outage.
     /// </summary>
-    public bool IsExercised => _hasSeenSurvivableFault && !_hadOutageAtLastPoll && _keptFromSurvivorsAt.Count == 0 && !_hasNeededOperator;
+    public bool IsExercised =>
+        _hasSeenSurvivableFault && !_hadOutageAtLastPoll && _keptFromSurvivorsAt.Count == 0 && !_hasNeededOperator;
 
     public string? Look() => null;
 

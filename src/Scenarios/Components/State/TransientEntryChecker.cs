@@ -30,7 +30,8 @@ internal sealed class TransientEntryChecker(IProgramTruth truth) : ClientChecker
     {
         client.IsWatching |= exchanged is ReadState { IsWatch: true };
         if (exchanged is ChangeStateFor change) client.MustExistUntil = _truth.Now + change.TimeToLive.Ticks;
-        if (exchanged is HoldTold response) client.MustExistUntil = response.State == HoldState.Held ? long.MaxValue : 0;
+        if (exchanged is HoldTold response)
+            client.MustExistUntil = response.State == HoldState.Held ? long.MaxValue : 0;
         return exchanged is StateTold { Entries.Count: 0 } && _truth.Now < client.MustExistUntil
             ? $"finds '{client.Key}' gone before its time"
             : null;

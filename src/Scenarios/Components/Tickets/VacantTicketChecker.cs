@@ -77,7 +77,9 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
 
         // The home site holds the ticket.
         if (!ticketState.GetHolders(ticket.Id).IsEmpty)
-            return rivalCandidate is null ? null : CheckHolder(ticket, home, rivalCandidate.Name, rivalCandidate.Cluster);
+            return rivalCandidate is null
+                ? null
+                : CheckHolder(ticket, home, rivalCandidate.Name, rivalCandidate.Cluster);
 
         // The ticket is vacant. A site that cannot stop the resources of a revoked lease may be excused for blocking
         // it. A rival candidate knows from the arbiters which site it waits for. For the home site, that is unknown,
@@ -85,9 +87,11 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
         var simulatedSites = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home);
         var possiblyBlockingSites =
             simulatedSites.Where(site => rivalCandidate is null || rivalCandidate.AwaitedSite == site.Cluster.Name);
-        var isRevokedLeaseExcused = possiblyBlockingSites.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
+        var isRevokedLeaseExcused =
+            possiblyBlockingSites.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
             || FencingUnavailableExemption.ExcusesRevokedLease(truth, site));
-        if (isRevokedLeaseExcused || IsSiteExcused(ticket, rivalCandidate is null ? home : rivalCandidate.Cluster)) return null;
+        if (isRevokedLeaseExcused || IsSiteExcused(ticket, rivalCandidate is null ? home : rivalCandidate.Cluster))
+            return null;
         return $"no site holds the ticket {ticket.Id}, although {rivalCandidate?.Name ?? truth.Cluster.Name} could";
     }
 

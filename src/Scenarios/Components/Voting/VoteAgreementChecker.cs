@@ -104,7 +104,9 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         client.OpenProposal = number;
         if (!MatchesFirstSeen(_phases, (client.Group, number, phase), request))
             return $"is asked something else about {number} than others are";
-        return phase == 1 ? null : CheckAnswer(client, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
+        return phase == 1
+            ? null
+            : CheckAnswer(client, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
     }
 
     /// <summary>

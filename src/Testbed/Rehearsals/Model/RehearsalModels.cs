@@ -86,7 +86,8 @@ internal sealed class RehearsalModels
         {
             // Equal, negligible delays replace the head start of one node.
             TimeSpan[] equalDelays = [.. cluster.Nodes.Select(_ => TimeSpan.FromMilliseconds(1))];
-            modelledCluster = modelledCluster with { Fencing = [.. modelledCluster.Fencing.Select(device => device with { Delays = equalDelays })] };
+            modelledCluster = modelledCluster with { Fencing =
+                [.. modelledCluster.Fencing.Select(device => device with { Delays = equalDelays })] };
         }
 
         Text = SimulatedCluster.Write(modelledCluster, _devices) + AgentModelsWriter.Write(_agents);

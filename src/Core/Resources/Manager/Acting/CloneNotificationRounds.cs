@@ -193,7 +193,9 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
             GetPendingNodes(AgentAction.Stop), GetPendingNodes(AgentAction.Start),
             GetPendingNodes(AgentAction.Promote));
         var transition =
-            _transitions.TryGetValue(resource, out var last) && last.Remainder == remainingWork ? last.Whole : remainingWork;
+            _transitions.TryGetValue(resource, out var last) && last.Remainder == remainingWork
+                ? last.Whole
+                : remainingWork;
         _transitions[resource] = (transition, remainingWork.AfterCompleting(action, subjects));
         // Agents assume that the phases run in a fixed order, so they treat every earlier phase as done. If this round
         // overtakes steps of an earlier phase, those steps are removed from the transition that the agents see. The

@@ -281,7 +281,8 @@ internal sealed class OperatorDecisions
         var remainingSeconds = State.Lifetimes.Min(Countdowns.GetRemainingSeconds);
         // Expiry is decided at once. Merely recording the remaining time waits until the state is committed, because it
         // must not give an uncommitted state a newer version.
-        var shouldUpdate = _view.IsCoordinator && haveAllReported && (remainingSeconds <= 0 || IsReadyToRecordRemainingTime(effects));
+        var shouldUpdate =
+            _view.IsCoordinator && haveAllReported && (remainingSeconds <= 0 || IsReadyToRecordRemainingTime(effects));
         if (shouldUpdate) Decide(Countdowns.Apply(State.WithNextVersion(_view.Id.Packed, idempotencyKey: "")), effects);
         else ArmLifetimeTimer(Math.Clamp(remainingSeconds, 1, DateRules.RecheckSeconds), effects);
         return shouldUpdate;

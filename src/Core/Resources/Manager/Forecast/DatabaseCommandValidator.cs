@@ -53,7 +53,8 @@ internal sealed class DatabaseCommandValidator(
     /// <summary>The first PostgreSQL version from which pg_upgrade can carry replication slots over.</summary>
     private const int FirstVersionKeepingSlots = 17;
 
-    private readonly Resource _resource = situation.Configuration.Resources[situation.Configuration.FindResource(copies.Id)];
+    private readonly Resource _resource =
+        situation.Configuration.Resources[situation.Configuration.FindResource(copies.Id)];
 
     private DatabaseRecord Record => copies.State.Record;
 
@@ -112,7 +113,8 @@ internal sealed class DatabaseCommandValidator(
 
     /// <summary>Returns the given version and paths, with each empty path replaced by that of the fallback.</summary>
     private static ServerPlace MergePlaces(ServerPlace requested, ServerPlace? fallback) => new(
-        requested.Version, ValueOrFallback(requested.Programs, fallback?.Programs), ValueOrFallback(requested.Data, fallback?.Data),
+        requested.Version, ValueOrFallback(requested.Programs, fallback?.Programs),
+        ValueOrFallback(requested.Data, fallback?.Data),
         ValueOrFallback(requested.Config, fallback?.Config), ValueOrFallback(requested.Wal, fallback?.Wal));
 
     private static string ValueOrFallback(string given, string? fallback) => given != "" ? given : fallback ?? "";

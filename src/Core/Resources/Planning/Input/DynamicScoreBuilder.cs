@@ -90,7 +90,8 @@ internal readonly struct DynamicScoreBuilder(
         var placementLock = PlacementLock.FindMissingLock(group, situation) ?? situation.LockOn(group);
         if (placementLock is not null && placementLock.KeepsStopped(situation))
             AddBan(
-                group, memberNodes, ReasonKind.Setting, placementLock.Node is null ? "multiple-active" : "shutdown-lock");
+                group, memberNodes, ReasonKind.Setting,
+                placementLock.Node is null ? "multiple-active" : "shutdown-lock");
         if (QuorumScopeRules.HasLostZoneQuorum(group, situation))
             AddBan(group, memberNodes, ReasonKind.ZoneQuorum, group.QuorumScope);
 
@@ -124,7 +125,8 @@ internal readonly struct DynamicScoreBuilder(
             // not stale.
             var previouslyFailed =
                 situation is { IsStale: false, FailedBefore: { } bans } ? bans[index] : NodeSet.Empty;
-            AddBan(group, (table.BannedOn(index) | previouslyFailed) - exemptNodes, ReasonKind.Failures, id, bannedMember);
+            AddBan(
+                group, (table.BannedOn(index) | previouslyFailed) - exemptNodes, ReasonKind.Failures, id, bannedMember);
             if (group.Members[i].LeavesAfterRepeatedFailures)
             {
                 var failing = table.FailedOn(index, RepeatedFailures.Limit);
@@ -247,7 +249,8 @@ internal readonly struct DynamicScoreBuilder(
         var primaryNodes = NodeSet.Empty;
         foreach (var primary in model.PrimariesByGroup[group.Index]) primaryNodes |= situation.HomesOf(primary);
         primaryNodes &= situation.Members;
-        return situation.LastTargets[group.Index] is { } lastTarget && (primaryNodes.IsEmpty || primaryNodes.Contains(lastTarget))
+        return situation.LastTargets[group.Index] is { } lastTarget
+            && (primaryNodes.IsEmpty || primaryNodes.Contains(lastTarget))
             ? lastTarget
             : null;
     }

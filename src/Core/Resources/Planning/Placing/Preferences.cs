@@ -159,7 +159,8 @@ internal sealed class Preferences(ClusterState state)
         foreach (var node in state.Nodes)
         {
             // A resource inside a bundle can run only on the guest node of its own container.
-            var isExcluded = instance.BundleNode is { } containerNode ? node != containerNode : !CanHost(node, instance);
+            var isExcluded =
+                instance.BundleNode is { } containerNode ? node != containerNode : !CanHost(node, instance);
             if (isExcluded) instance.Scores[node.Index] = Score.MinusInfinity;
         }
     }

@@ -129,7 +129,8 @@ internal sealed class ClusterSchedule
                select rootByResource[resource],
         ];
         var harmlessScores = dynamicScores.FindAll(each =>
-            !IsAvoidance(each) || !harmedRoots.Contains(rootByResource[input.Model.Groups[each.Group].Members[0].Index]));
+            !IsAvoidance(each)
+                || !harmedRoots.Contains(rootByResource[input.Model.Groups[each.Group].Members[0].Index]));
         // Reuse one of the two schedules if all of the avoidances are harmless, or none is.
         if (harmlessScores.Count == dynamicScores.Count) return (withAvoidances, dynamicScores);
         return harmlessScores.Count == otherScores.Count
