@@ -95,10 +95,12 @@ internal static class ConstraintTree
             {
                 remaining.Add(item);
             }
-            else if (subjects is [[_, "or", ..] alternatives, var then] && !deletedIds.Contains(then[^1]))
+            else if (subjects is [var first, var then] && first.Contains("or") && !deletedIds.Contains(then[^1]))
             {
                 // "a or b then c" keeps the alternatives that remain. The default action, "start", is dropped.
-                var remainingAlternatives = string.Join(" or ", alternatives.Except(["or", "start", .. deletedIds]));
+                var alternatives = string.Join(' ', first.Where(word => word != "start")).Split(" or ");
+                var remainingAlternatives = string.Join(
+                    " or ", alternatives.Where(each => !deletedIds.Contains(each.Split(' ')[^1])).Distinct());
                 if (remainingAlternatives == "") continue;
                 remaining.Add(constraint.Put(
                     "order", MappingBuilder.Word($"{remainingAlternatives} then {string.Join(' ', then)}")));

@@ -49,6 +49,16 @@ public sealed class ResourceSetsTests
         Assert.Equal(["data then mail", "data then wiki"], Read(text).Value!.Cluster.Orders.Select(each => each.Id));
     }
 
+    [Theory]
+    [InlineData("system", "stop data then mail")]
+    [InlineData("data", "stop system then mail")]
+    public void A_deleted_resource_leaves_the_other_choices_with_their_action(string deleted, string remaining)
+    {
+        var before = Text.Replace("disks then vm", "stop system or stop data then mail");
+        var after = new DeleteResource(deleted).Change(before, out _);
+        Assert.Contains($"order: {remaining}", after);
+    }
+
     [Fact]
     public void A_deleted_resource_leaves_its_tags()
     {
