@@ -25,7 +25,8 @@ internal sealed class BackupProvider(ChangeContext context)
         if (context.IsRemote) return new("a remote node has no copy of the state: ask on a member");
         if (context.View is not { Level: >= FeatureLevel.ReplicatedState } view)
             return new("this node has no replicated state yet: it has just started, or is at protocol level 1");
-        if (request.Next == 0)
+        var beginsNewBackup = request.Next == 0;
+        if (beginsNewBackup)
         {
             var (snapshot, entries) = request.Host.Stack.Of<ReplicatedState>().Log;
             var date = request.Host.Date;
@@ -37,7 +38,7 @@ internal sealed class BackupProvider(ChangeContext context)
             _remainingParts = new(snapshotParts.Concat(logParts));
         }
 
-        if (_remainingParts is null || (request.Next != 0 && request.Next != _continuationToken))
+        if (_remainingParts is null || (!beginsNewBackup && request.Next != _continuationToken))
             return new("another backup or a restart of the node has interrupted this backup; try again");
         _continuationToken = _remainingParts.Count > 1 ? (ulong)context.NextId() : 0;
         return new BackupTold(Refusal: "", _remainingParts.Dequeue(), _continuationToken);

@@ -19,7 +19,10 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
 
     private readonly BackupHead _head = backup[0].Head;
 
-    /// <summary>The revision of the restored cluster file.</summary>
+    /// <summary>
+    /// The revision of the restored cluster file. The restore skips a range of epochs, and the revision skips one
+    /// number for each <see cref="EpochGaps.EpochsPerChange"/> of them.
+    /// </summary>
     public ulong Revision => _head.Revision + (FirstEpoch - _head.Epoch) / EpochGaps.EpochsPerChange;
 
     /// <summary>
@@ -67,7 +70,8 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
         if (role == GenerationRole.Joiner) yield break;
 
         yield return new PromiseRecord(Epoch, node, LastSeen: [], IsNew: true);
-        // At a lower level the next snapshot would be written without the records that its digest covers.
+        // Record the protocol level that the backup's contents need. For example, below the level AuditRecords the node
+        // would write its next snapshot without the audit records, although the snapshot's digest covers them.
         if (HasAuditRecords(backup))
             yield return new LevelRecord(FeatureLevel.AuditRecords);
         else if (_head.Snapshot.Cluster is not null || Entries.Any(entry => entry.Cluster is not null))

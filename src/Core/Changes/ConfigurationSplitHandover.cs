@@ -11,8 +11,8 @@ namespace Ocf.Changes;
 /// <remarks>
 /// If the revision changes addresses or vital settings (those that all members must share), the view splits into the
 /// lagging nodes and the others, and the side without quorum would be fenced. To avoid that, the nodes of that side
-/// leave beforehand (a-member-that-cannot-follow-a-change-hands-over). No coordinator plans for two configurations, so
-/// each leaving node stops its own resources.
+/// leave beforehand (scenario `a-member-that-cannot-follow-a-change-hands-over`). Each leaving node stops its own
+/// resources, because a coordinator cannot plan for nodes that run different configurations.
 /// </remarks>
 internal sealed class ConfigurationSplitHandover(ChangeContext context, RevisionFollower follower)
 {
@@ -37,8 +37,8 @@ internal sealed class ConfigurationSplitHandover(ChangeContext context, Revision
     {
         var cluster = context.Configuration;
         var isSelfLagging = lagging.Contains(context.Self);
-        // If the revision changes addresses, the other nodes use the previous ones only for a moment longer. So there
-        // is no time for the grace period, and a difference in any setting counts.
+        // If this node lags behind a revision that changes addresses, it will lose contact as soon as the other nodes
+        // switch to the new ones. It then skips the grace period, and counts a difference in any setting as a split.
         var losesContact = isSelfLagging && follower.ChangesAddresses;
         var otherSideCandidates = isSelfLagging ? context.PresentNodes - lagging : context.PresentNodes & lagging;
         var otherSide = FindNodesWithOtherSettings(otherSideCandidates, inAnySetting: losesContact);

@@ -4,9 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Writes the cluster's id beside the cluster file, and retries the latest <see cref="KeepEvidence"/> call until it
-/// succeeds. A file system is often full or read-only for a while, and nothing else would write the file before the
-/// next incarnation.
+/// Writes the node's "evidence" beside the cluster file: the cluster's id and generation, which show where the node
+/// belonged if its data directory is lost. A failed write (a <see cref="KeepEvidence"/> call) is retried until it
+/// succeeds, because a file system is often full or read-only for a while, and nothing else would write the evidence
+/// before the next incarnation.
 /// </summary>
 internal sealed class EvidenceWriter(ChangeContext context)
 {

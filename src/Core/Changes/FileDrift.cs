@@ -44,7 +44,8 @@ internal static class FileDrift
         var path = file.Path;
         var number = $"{runningRevision.Number}";
         // VotesBeforeEdit is set only if the node started with a file that was edited by hand.
-        if (runningRevision.VotesBeforeEdit != 0) return StartedWithEditedFile.Of(path, number);
+        var startedWithEditedFile = runningRevision.VotesBeforeEdit != 0;
+        if (startedWithEditedFile) return StartedWithEditedFile.Of(path, number);
         // A revision without text means that the node runs another file than that revision's.
         if (runningRevision is { Number: > 0, Text: "" }) return StartedWithEarlierFile.Of(number);
         return file.State switch

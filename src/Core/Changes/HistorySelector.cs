@@ -18,7 +18,7 @@ internal sealed class HistorySelector(ChangeContext context)
 {
     private readonly EvidenceWriter _evidenceWriter = new(context);
 
-    // What the node found at its start, such as its evidence, and the protocol levels that it supports (Speaks).
+    // The event that started this incarnation. It has the node's evidence, and in Speaks the supported protocol levels.
     private Started _startState = new(Incarnation: 0, Records: []);
 
     // Whether the node started with a stored history, or has had quorum as a member since.
@@ -213,8 +213,9 @@ internal sealed class HistorySelector(ChangeContext context)
 
     /// <summary>
     /// Gives way to the history that other nodes run. A node that joined a generation with an empty store has nothing
-    /// to keep, so it switches to that history. Any other member stands down, except below
-    /// <see cref="FeatureLevel.Identity"/>, where the release of its store could not read the record.
+    /// to keep, so it switches to that history. Any other member writes a <c>YieldRecord</c> and stands down. It does
+    /// nothing below protocol level <see cref="FeatureLevel.Identity"/>, because its store must then stay readable by
+    /// an older release, which does not know that record.
     /// </summary>
     private void YieldToRival(Effects effects)
     {

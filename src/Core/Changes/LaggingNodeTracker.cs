@@ -26,10 +26,11 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     /// </summary>
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(4);
 
-    // One entry for each lagging node: its last report, when it began to lag, and when that report arrived.
+    // One entry for each lagging node: its last report, when it began to lag (Since), and when the report arrived (At).
     private readonly List<(NodeId Node, RevisionFailed Report, Instant Since, Instant At)> _lags = [];
 
-    // The follower's current file access and when it began. The id is zero if there is none.
+    // The follower's pending call that reads keys or writes the cluster file, and when that call began. The id is zero
+    // if there is no such call.
     private (long Id, Instant Since) _fileCall;
 
     // The avoided nodes, as last reported.
@@ -101,8 +102,8 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     }
 
     /// <summary>
-    /// Reports which lagging nodes resources should avoid. When all nodes lag, they notice it and catch up at slightly
-    /// different times, and no resource should move because of that.
+    /// Reports which lagging nodes resources should avoid. If all nodes lag, avoidance is suspended for a while. The
+    /// nodes then catch up at slightly different times, and resources should not move to the one that is first.
     /// </summary>
     private void UpdateAvoidedNodes(Instant now, Effects effects)
     {
@@ -124,7 +125,7 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
     /// <summary>
     /// Whether some member has applied the revision that the lagging node cannot. A member that has reported no failure
     /// may only be slower, so its heartbeat must show different settings
-    /// (a-node-hands-over-only-to-one-that-has-the-change).
+    /// (scenario `a-node-hands-over-only-to-one-that-has-the-change`).
     /// </summary>
     private bool HasPeerAhead(NodeId lagging)
     {

@@ -19,15 +19,15 @@ public sealed partial record PreviewChange(
     [Max(ChangeConfiguration.MaxFile)] Payload File,
     [Max(ChangeDecided.MaxReloadable, 255)] IReadOnlyList<string> Reloadable) : PreviewRequest
 {
-    /// <summary>The parsed file; null if it has errors.</summary>
+    /// <summary>The configuration that the node has parsed from <see cref="File"/>; null if it has errors.</summary>
     internal ClusterConfiguration? Next { get; init; }
 
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
         if (Next is not { } next) return Previewed.CreateRefusal("that is no cluster file");
         // No plan can be made if the file keeps none of the current members.
-        if (Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) != true)
-            return Previewed.CreateParts(steps: null);
+        var keepsAnyMember = Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) == true;
+        if (!keepsAnyMember) return Previewed.CreateParts(steps: null);
         // The resources that the file deletes or redefines must stop, unless their agents can reload.
         var outdated =
             from each in cluster.Resources

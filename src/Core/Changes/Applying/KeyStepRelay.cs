@@ -17,7 +17,7 @@ internal sealed class KeyStepRelay(ChangeContext context, RevisionFollower follo
     // The callbacks for the steps that this node has sent and that are not answered yet, by id.
     private readonly SortedList<long, Action<KeyResult, Effects>> _pendingCallbacks = [];
 
-    // The steps that this node's machine is running for a requester, by the id of the call.
+    // The steps that peers have requested and that this node's host is carrying out, by the id of the KeyCall.
     private readonly SortedList<long, (NodeId From, KeyStepWanted Wanted)> _runningSteps = [];
     private ulong _incarnation;
 
@@ -67,7 +67,8 @@ internal sealed class KeyStepRelay(ChangeContext context, RevisionFollower follo
     private static KeyResult CreateTransientFailure(string reason) => new(reason, Arbiters: [], IsTransient: true);
 
     /// <summary>
-    /// Handles a step that a client requests, because the command line of 0.3.0 drives the rotation itself.
+    /// Forwards a step that a client requests. Only older clients do so: the command line of version 0.3.0 drives the
+    /// rotation itself, step by step.
     /// </summary>
     private void OnClientRequest(RunKeyStep request, Effects effects) => Send(
         context.Configuration.FindNode(request.Node), request.Step, effects,

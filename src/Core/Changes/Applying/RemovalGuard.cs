@@ -9,7 +9,7 @@ namespace Ocf.Changes;
 /// <summary>
 /// Decides when this node may apply a revision that removes other nodes (paper 4.7). Once removed, a node can no longer
 /// be fenced and no recovery waits for it. It must therefore be off first, even if it has rejoined since the commit
-/// (a-node-that-joins-again-holds-up-its-removal).
+/// (scenario `a-node-that-joins-again-holds-up-its-removal`).
 /// </summary>
 /// <remarks>
 /// A removal passes these steps on each node:
@@ -53,8 +53,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     // The last revision with which a majority is known to have formed a view, and the nodes that remain in it.
     private ChangeSettled? _lastSettledChange;
 
-    // Membership's last report, or null before the first. It has the nodes that would join in the views that this node
-    // has accepted but not installed yet, and the id of the view that membership has installed.
+    // The last notification from the membership protocol, or null before the first. It has two parts: the nodes that
+    // would join in views that this node has accepted but not installed yet, and the id of the installed view.
     private JoinersPromised? _promisedJoiners;
 
     /// <summary>Whether removal proofs are requested, stored and accepted.</summary>
@@ -98,10 +98,11 @@ internal sealed class RemovalGuard(ChangeContext context)
         var removed = context.Configuration.AllNodes - next.AllNodes;
         if (MayBeInAcceptedView(removed - _dismissed)) return false;
         var off = FindOffNodes(removed);
-        // Fencing forgets that a node is off when a view is proposed with it, even if the proposal is then withdrawn.
-        // A faster member may have dismissed the node before that proposal, and so could this node have. So a node that
-        // has stayed absent since it was off may be dismissed too, although no proof is stored for it below. That does
-        // not hold in a pair, whose peer may have worked with the node meanwhile.
+        // A node that was off and has stayed absent may be dismissed too, even if fencing no longer counts it as off.
+        // Example: n3 is off, a view with n3 is proposed, and the proposal is withdrawn. Fencing forgot at the proposal
+        // that n3 is off. But n3 never joined, and a faster member may already have dismissed it. No proof is stored
+        // for such a node below. The exception is a two-node cluster, in which the other node may have quorum alone,
+        // and so may have formed a view with the removed node meanwhile.
         var dismissible = PairRules.MayPeerHaveRunAlone(context.Configuration) ? off : off | context.AbsentSinceOff;
         var mayDismissAll = dismissible.Contains(removed) || IsRemovalSettled(removed);
         SetDismissedNodes(mayDismissAll ? removed : NodeSet.Empty, effects);
@@ -134,7 +135,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// The case: a removed node returns, forms a view with this node before this node has applied the removal, and is
     /// then lost. This node cannot apply the removal until the lost node is off. The other members have applied it, so
     /// they cannot fence the lost node, and they exclude this node until it has applied it too. Only this node can end
-    /// that wait (a-removed-node-that-returns-and-dies-is-fenced).
+    /// that wait (scenario `a-removed-node-that-returns-and-dies-is-fenced`).
     /// </remarks>
     public void ReportLostNodes(Instant now, bool isAwaitingRemoval, Effects effects)
     {
@@ -176,7 +177,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// <summary>
     /// Notifies removed nodes that have rejoined this node's view, so that they leave. Without quorum no fencing would
     /// end the wait for them, and the members that have applied the removal would stay in a separate partition
-    /// (a-removed-node-that-returns-leaves-by-itself).
+    /// (scenario `a-removed-node-that-returns-leaves-by-itself`).
     /// </summary>
     public void NotifyRemovedNodes(ulong revision, Effects effects)
     {
@@ -267,8 +268,9 @@ internal sealed class RemovalGuard(ChangeContext context)
     {
         if (!context.Configuration.Properties.FencingEnabled) return nodes - context.PresentNodes;
         var off = nodes & context.KnownOff;
-        // Either node of a pair may have run alone with the removed node, so a proof needs what both of them remember:
-        // the peer must have sent a proof, and this node must not be a newcomer, whose store was empty or rolled back.
+        // In a two-node cluster, either node may have formed a view with the removed node that the other never saw. A
+        // proof then counts only if it reflects the memory of both: the peer has sent one, and this node is not a
+        // newcomer, that is, a node whose store was empty or rolled back.
         var provableNodes = nodes;
         if (PairRules.MayPeerHaveRunAlone(context.Configuration))
         {

@@ -8,8 +8,8 @@ namespace Ocf.Changes;
 /// <summary>
 /// Brings this node to the newest committed revision that it can run: parses the revision, prepares the machine, waits
 /// for removed nodes to be off, and installs it either live or by a restart. A node that was away learns of many
-/// revisions at once and skips the earlier ones, which may not even include this node. At most one call to the machine
-/// is in progress at a time.
+/// revisions at once and skips the earlier ones, which may not even include this node. The follower asks its host to
+/// do all parsing and file access, and at most one such call is in progress at a time.
 /// </summary>
 /// <remarks>
 /// A revision passes the phases <c>Parsing</c>, <c>Preparing</c>, <c>AwaitingRemoval</c> (only while a removed node may
@@ -214,7 +214,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         current.Address != "" && (current.Port != next.Port || !current.Addresses.Any(next.Addresses.Contains));
 
     /// <summary>
-    /// Returns the settings to which a node must never revert, so that their change must be written at once.
+    /// Returns the settings whose old values a node must never use again after a change, not even briefly after a
+    /// restart. A revision that changes one of them must be written to the cluster file at once.
     /// </summary>
     private static IEnumerable<Setting> GetIrreversibleSettings(ClusterConfiguration cluster) =>
         SettingList.Of(cluster).All.Where(each => each.Path.Split('.')[0]
@@ -255,7 +256,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     {
         // A remote node may have been detached during the preparation, which can make a restart necessary.
         if (context.IsRemote) _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
-        // The settings that the message names in case of a restart. If none demands one so far, only a changed key can.
+        // The progress message names the settings that cause a restart. If a live change is still possible here, then
+        // the only remaining cause is a changed key, which is tested next.
         var settings =
             _canApplyLive ? "key-file" : string.Join(", ", context.GetSettingsRequiringRestart(file.Cluster));
         // The sessions with the peers survive only if their key stays valid.
@@ -308,9 +310,9 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             Components = _canApplyLive ? context.Configuration.Components : file.Cluster.Components,
         };
         // Writing the cluster file may be postponed, so that a full disk does not block the change
-        // (a-change-needs-no-space-for-the-cluster-file). A node that then restarts with the previous file finds the
-        // revision in its store, and applies it again. But it briefly runs the previous settings, so the write must not
-        // be postponed if votes, devices, addresses or keys change.
+        // (scenario `a-change-needs-no-space-for-the-cluster-file`). A node that then restarts with the previous file
+        // finds the revision in its store, and applies it again. But it briefly runs the previous settings, so the
+        // write must not be postponed if votes, devices, addresses or keys change.
         var keepsAllKeys = RunningFile is { } running && running.KeyFiles.SequenceEqual(file.KeyFiles);
         var mayWriteLater = _canApplyLive && keepsAllKeys
             && GetIrreversibleSettings(context.Configuration).SequenceEqual(GetIrreversibleSettings(next));
@@ -324,6 +326,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         failed.FailureCause = reason;
         failed.IsSkipped = true;
         if (isNewCause) effects.Raise(new RevisionProgress($"{failed.ErrorMessage}", IsError: true));
+        // Schedule no retry if parsing has failed or rejected the file, because the result would be the same.
         if (failed.File is null) return;
         _retryTimerId = context.NextId();
         effects.After(RetryInterval, new ChangeTimer(_retryTimerId));

@@ -15,7 +15,8 @@ namespace Ocf.Changes;
 /// <remarks>
 /// <see cref="Advance"/> runs after every event, and starts the first of these steps that is not done yet:
 /// <list type="number">
-/// <item>Copy the modes that were set by command, such as <c>maintenance-mode</c>, into the requested file.</item>
+/// <item>Copy the settings that an operator has set by command ("modes", such as <c>maintenance-mode</c>) from the
+/// running file into the requested file.</item>
 /// <item>Parse the committed revisions that this node does not run.</item>
 /// <item>Inspect the change: check the agents' parameters and the peers' keys.</item>
 /// <item>Read the node attributes, if the rules on renaming need them.</item>
@@ -35,7 +36,8 @@ internal sealed class ChangeAttempt(
 {
     private readonly ViewId _view = context.View?.Id ?? ViewId.None;
 
-    // If false, the file is still validated, so that the refusal can list the other objections too.
+    // Whether this node has quorum and a replicated state. If not, the file is still validated, so that the refusal can
+    // list the other objections too.
     private readonly bool _canCommit = context is { IsQuorate: true, Level: >= FeatureLevel.ReplicatedState };
 
     // The committed revisions that this node does not run, but other nodes may, oldest first. The file is null until it
@@ -60,7 +62,7 @@ internal sealed class ChangeAttempt(
     // The running configuration on which the checks rely. The attempt is void if it is replaced.
     private ClusterConfiguration? _baseConfiguration;
 
-    // The id of the call to the machine whose reply is outstanding, or null.
+    // The id of the call to this node's host (such as parsing a file) whose reply is outstanding, or null.
     private long? _awaitedCallId;
 
     // Each of these two checks is null until it has begun.
@@ -179,7 +181,7 @@ internal sealed class ChangeAttempt(
         if (MustWaitForModeCopy(running, file, effects)) return;
         if (_history is not { } history)
         {
-            // The history has not arrived. In a pair it cannot until the lost peer is fenced.
+            // The history has not arrived. In a two-node cluster it cannot arrive until the lost peer is fenced.
             OfferDeviceCorrection(running, file, effects);
             return;
         }
@@ -230,9 +232,9 @@ internal sealed class ChangeAttempt(
         + $" switch it off and run: ocf fence confirm {peer}";
 
     /// <summary>
-    /// Offers the file's fence device settings to fencing while the peer of a pair is unfenced. Such a node commits
-    /// nothing, so a wrong password for the device could otherwise never be corrected. The history can be read only
-    /// once the peer is fenced, and the file is then validated again.
+    /// Offers the requested file's fence device settings to fencing, while this node of a two-node cluster waits for
+    /// its peer to be fenced. The node commits nothing until then, so a wrong password for the device could otherwise
+    /// never be corrected. Once the peer is fenced, the history can be read, and the file is validated again.
     /// </summary>
     private void OfferDeviceCorrection(ParsedFile running, ParsedFile file, Effects effects)
     {
@@ -292,13 +294,14 @@ internal sealed class ChangeAttempt(
     }
 
     /// <summary>
-    /// Returns the newest revision that is a valid cluster file. The file is null if this node's copy was edited.
+    /// Returns the newest revision that is a valid cluster file. The file is null if that is this node's own revision,
+    /// but the node has started with a different file, for example one that was edited by hand.
     /// </summary>
     private (ulong Number, ParsedFile? File) GetNewestValidRevision(ParsedFile running)
     {
         var lastUnapplied = _unappliedRevisions.FindLast(each => each.File is not null);
         if (lastUnapplied.File is not null) return lastUnapplied;
-        // A node that runs another file than its revision has the revision's number, but not its text.
+        // A revision with a number but no text means that the node runs a file other than that revision's.
         var runsOtherFile = context.Configuration.Agreed is { Number: > 0, Text: "" };
         return (context.Revision, runsOtherFile ? null : running);
     }
@@ -323,7 +326,7 @@ internal sealed class ChangeAttempt(
     /// Whether the change must wait until obsolete operator commands ("decisions") are pruned. For example, a revision
     /// deletes a disabled resource. The coordinator drops the disable command only once all members run that revision.
     /// If this change created a resource or node of the same name before then, the command would apply to it
-    /// (a-resource-that-is-created-again-is-not-disabled).
+    /// (scenario `a-resource-that-is-created-again-is-not-disabled`).
     /// </summary>
     private bool MustWaitForPruning(ParsedFile file) =>
         _canCommit && !request.IsDryRun && context.Decisions is { } logged
@@ -372,8 +375,8 @@ internal sealed class ChangeAttempt(
                 + (follower.LagReason ?? "its cluster file was edited, or it could not start with that change"),
                 CanBeForced: !request.IsProcedureStep));
 
-        // Forcing overrides all forcible objections at once. An operator who forces another objection, or a whole
-        // procedure, must not override the loss of quorum unknowingly.
+        // --force overrides all forcible objections at once. If the operator may be using it for another objection, or
+        // for a procedure of several steps, make the loss of quorum unforcible, so that it is not accepted unknowingly.
         var mayForceSomethingElse = request.IsProcedureStep || _objections.Count(each => each.CanBeForced) > 1;
         if (!mayForceSomethingElse) return;
         _objections = _objections.ConvertAll(

@@ -92,8 +92,8 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
             _attempt?.Advance(effects);
             if (_attempt is null or { IsInvalidated: true })
             {
-                // A step of a procedure is not retried, and does not start in a later view, because another member may
-                // drive the procedure in that view and may have ended it.
+                // Fail a step of a procedure instead of retrying it, or starting it in a later view. In that view
+                // another member may be driving the procedure, and may already have ended it.
                 var isRetry = _attempt is not null;
                 var hasViewChanged = first.View != context.View?.Id;
                 if (first.Request.IsProcedureStep && (isRetry || hasViewChanged))

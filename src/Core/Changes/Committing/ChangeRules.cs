@@ -27,8 +27,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
 
     /// <summary>
     /// The objection that the members would lose quorum. It cannot be forced when nodes are added, because a new member
-    /// catches up only in a view with quorum, so the loss would be permanent. The exception is a cluster with quorum
-    /// rules, where the previous electorate stays in force for that view.
+    /// catches up only in a view with quorum, so the loss would be permanent. In a cluster with quorum rules it can
+    /// always be forced, because there the previous electorate stays in force while the new member catches up.
     /// </summary>
     public Objection QuorumLossObjection => new(
         $"the members would have no quorum by the new {(HasQuorumRules ? "rules or votes" : "votes")}; "
@@ -69,6 +69,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     public static int? FindRemainingKeyIndex(ParsedFile current, ParsedFile next)
     {
         if (current.KeyFiles is not [var key, var previous]) return null;
+        // The index is that in current.KeyFiles: 0 for the key in use, and 1 for the previous key.
         var keepsKey = next.KeyFiles.Contains(key);
         var keepsPrevious = next.KeyFiles.Contains(previous);
         if (keepsKey == keepsPrevious) return null;
@@ -398,7 +399,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         var willHaveWatchdog = nextTerms != default;
         if (context.Level >= FeatureLevel.ArmedWatchdogs)
         {
-            // An absent peer that may start alone cannot learn of the change, and would wait for the old watchdog.
+            // In a two-node cluster, an absent peer does not learn of the change. If that peer may start alone, it
+            // would treat this node as reset after the timeout of the old watchdog.
             var isPeerAbsent = !context.PresentNodes.Contains(_current.MemberNodes);
             var mayAbsentPeerRelyOnIt = isPresent && hasWatchdog && PairRules.MayStartAlone(_current) && isPeerAbsent;
             return mayAbsentPeerRelyOnIt

@@ -3,9 +3,9 @@ using Ocf.Configuration;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Extracts corrected fence device settings from a file that one node of a pair cannot commit yet (paper 4.4.3). That
-/// node commits nothing until its peer is fenced, so otherwise a wrong password for the fence device could never be
-/// corrected.
+/// Extracts corrected fence device settings from a file that a node of a two-node cluster cannot commit yet (paper
+/// 4.4.3). That node commits nothing until its lost peer is fenced, so otherwise a wrong password for the fence device
+/// could never be corrected.
 /// </summary>
 /// <remarks>
 /// Only the settings for reaching a device change. Everything that the peer relies on stays: targets, levels, delays

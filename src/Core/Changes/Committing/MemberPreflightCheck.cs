@@ -7,7 +7,7 @@ namespace Ocf.Changes;
 /// <summary>
 /// Asks each node of the view whether its machine can run a file, before the file is committed (paper 4.7). A member
 /// that lacked a key or an address would stay on the old revision and be excluded. Safety does not depend on the
-/// answers.
+/// answers. The file is sent in parts, and the messages call this check a "trial".
 /// </summary>
 internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile file)
 {
@@ -17,7 +17,7 @@ internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile fil
     /// </summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(20);
 
-    // Identifies the trial, its timer, and the call to this node's own machine.
+    // Identifies this check in its messages, its timer, and the call that checks the file on this node.
     private readonly long _id = context.NextId();
     private readonly ViewId _view = context.View?.Id ?? ViewId.None;
 
@@ -103,14 +103,16 @@ internal sealed class MemberPreflightCheck(ChangeContext context, ParsedFile fil
     }
 
     /// <summary>
-    /// Returns the objection that follows from a node's result, if any. An error cannot be forced: that would gain
-    /// nothing, and operators use force for other objections.
+    /// Returns the objection that follows from a node's result, if any. An error is not forcible, because the node
+    /// could not run the file anyway, and an operator who forces another objection must not override this one too.
     /// </summary>
     private Objection? FindObjection(NodeId node)
     {
         var name = context.Configuration.NameOf(node);
-        // Match the node's result together with this node's own, whose key is the reference.
-        return (_results[node.Index], _results[context.Self.Index]) switch
+        var nodeResult = _results[node.Index];
+        // Key is a digest of the key that a node has found. All nodes must have found the same key as this node.
+        var ownResult = _results[context.Self.Index];
+        return (nodeResult, ownResult) switch
         {
             (null, _) => new(
                 $"'{name}' has not answered whether it can run this file; see its log, and try again",

@@ -19,6 +19,7 @@ internal sealed class PreflightCheckResponder(ChangeContext context)
         var check = _checks.Find(each => each.From == from);
         var isBeingChecked = check is { CallId: not 0, Result: null };
         if (isBeingChecked) return;
+        // A part with another view or a higher check id (Trial) begins a new check, which replaces the sender's last.
         if (check is null || check.View != part.View || check.Id < part.Trial)
         {
             _checks.RemoveAll(each => each.From == from);
@@ -26,13 +27,16 @@ internal sealed class PreflightCheckResponder(ChangeContext context)
             _checks.Add(check);
         }
 
+        // Ignore a late part of an earlier check.
         if (check.Id != part.Trial) return;
+        // If the check has finished, the sender has not received the result yet, so repeat it.
         if (check.Result is { } result)
         {
             effects.Send(from, result);
             return;
         }
 
+        // Store only the part that is next in order. The others are duplicates, or will be requested later.
         if (part.Index == check.Parts.Count) check.Parts.Add(part.Text);
         if (check.Parts.Count < part.Count)
         {
@@ -53,6 +57,7 @@ internal sealed class PreflightCheckResponder(ChangeContext context)
         if (context.PresentNodes.Contains(check.From)) effects.Send(check.From, check.Result);
     }
 
+    /// <summary>The latest check that one node has requested, with the parts of the file received so far.</summary>
     private sealed record Trial(NodeId From, ViewId View, long Id)
     {
         public List<string> Parts { get; } = [];

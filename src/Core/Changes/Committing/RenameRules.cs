@@ -11,7 +11,7 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class RenameRules(ChangeContext context, ClusterConfiguration next)
 {
-    // For each group id that ends, the group that inherits its operator commands.
+    // For each group whose id the change removes (From), the group that inherits its operator commands.
     private readonly Heir[] _groupSuccessors = Regrouping.ComputeHeirs(context.Configuration, next);
 
     // The promotable resources that are renamed, each with its new id.
@@ -23,7 +23,10 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
         select (resource, each.Value),
     ];
 
-    /// <summary>The entries of all attributes; null until they are read.</summary>
+    /// <summary>
+    /// All node attributes in the replicated state. Null until <c>ChangeAttempt</c> has read them, which it does if
+    /// <see cref="NeedsAttributes"/> is true.
+    /// </summary>
     public IReadOnlyList<ClusterEntry>? Attributes { get; set; }
 
     /// <summary>Whether the attributes must still be read, for the promotion scores and bans in them.</summary>
@@ -37,6 +40,8 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
                 $"as '{newId}' the database '{resource.Id}' would lose the record of which copy has all commits; "
                 + "keep its id",
                 CanBeForced: true);
+        // A promotion ban is an attribute that keeps an outdated replica from being promoted. It is stored under the
+        // id of its group (Owner), and is not carried over to a new id.
         foreach (var entry in Attributes ?? [])
             if (AttributeName.Of(entry.Key) is { Scope: PromotionBan.Scope } ban && next.FindGroup(ban.Owner) < 0
                 && _groupSuccessors.Any(each => each.From == ban.Owner))
@@ -68,11 +73,13 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
             var source = FindAttributeEntry(oldName);
             if (source.Value == FindAttributeEntry(newName).Value) continue;
             var kind = source.Value is null ? StateActionKind.Remove : StateActionKind.Set;
+            // Write the new attribute on condition that the old one is still at the revision that was read.
             yield return new StateCommand(
                 [new(oldName.Key, source.Revision)], [new(kind, newName.Key, source.Value ?? "")]);
         }
 
         if (context.Level < FeatureLevel.Renames) yield break;
+        // Record which groups inherit operator commands, in as many parts as the size limit of one write demands.
         foreach (var (part, heirs) in _groupSuccessors.Chunk(Regrouping.MaxHeirs).Index())
             yield return StateCommand.Of(
                 DecisionLog.BuildRegroupingWrite(new(revision, Regrouping.ComputeIdHash(next), heirs), part));

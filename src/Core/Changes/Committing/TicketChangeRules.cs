@@ -5,6 +5,8 @@ namespace Ocf.Changes;
 
 /// <summary>
 /// Objects to changes of <c>tickets</c> that could let two sites run the same resources, or would stop those resources.
+/// An arbitrated ticket is declared under <c>tickets</c> and leased by arbiters. A ticket that only constraints name is
+/// a manual ticket, which an operator grants.
 /// </summary>
 internal static class TicketChangeRules
 {
@@ -38,6 +40,7 @@ internal static class TicketChangeRules
         }
     }
 
+    /// <summary>Whether any of the ticket constraints, which <c>cluster.Tickets</c> lists, names the ticket.</summary>
     private static bool IsUsedByConstraint(ArbitratedTicket ticket, ClusterConfiguration cluster) =>
         cluster.Tickets.Any(each => each.Ticket == ticket.Id);
 

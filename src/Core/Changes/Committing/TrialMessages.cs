@@ -29,7 +29,9 @@ internal sealed partial record TrialPartWanted(ViewId View, long Trial, [Max(Tri
 
 /// <summary>Reports whether the sender's machine can run the file of a trial.</summary>
 /// <param name="Error">Why it cannot run the file; else empty.</param>
-/// <param name="Doubt">A warning about something that the machine would run without; else empty.</param>
+/// <param name="Doubt">
+/// A warning: the machine lacks something that the file names, but could run the file anyway. Empty if there is none.
+/// </param>
 /// <param name="Key">A digest of the key that the file refers to, as found on that machine.</param>
 [Wire(40, 19), Since(FeatureLevel.MemberTrials)]
 internal sealed partial record TrialResult(
