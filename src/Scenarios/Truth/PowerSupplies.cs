@@ -8,8 +8,8 @@ namespace Ocf.Scenarios;
 public static class PowerSupplies
 {
     /// <summary>
-    /// Returns whether the machine is without power, which is when all power switches of one of its fencing levels have
-    /// cut it.
+    /// Returns whether the machine is without power. It is if, in one of its power fencing levels, every power switch
+    /// is off. Devices of that level that do not switch power are ignored.
     /// </summary>
     public static bool AreCut(ClusterConfiguration cluster, NodeId node, Predicate<FencingDevice> hasCut) =>
         cluster.LevelsOf(node).Any(level => level.Cuts == FencingScope.Power

@@ -23,8 +23,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     // Nodes whose disk was rolled back to a snapshot, until a peer notices that or could have noticed it.
     private NodeSet _rolledBack;
 
-    // Nodes restored from a snapshot older than their first quorum, which no peer could distinguish from a restart.
-    // They still remember the primary views of process groups from that snapshot.
+    // Nodes that were rolled back to a snapshot from before their first quorum, in a way that no peer could tell from a
+    // restart. Such a node still remembers the outdated primary views that were in the snapshot.
     private NodeSet _withOldPrimaries;
 
     // The nodes that have had quorum on their current disks.
@@ -46,11 +46,14 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     public NodeSet HadQuorumAlone { get; private set; }
 
     /// <summary>
-    /// Whether the cluster was founded a second time: a quorate view had only empty disks, at least one of them a
-    /// replacement. This counts if the view lacked a node, and either no member's machine had evidence of the cluster
-    /// or the protocol level was below 4. It also counts if the view lacked only removed nodes, and one of them is
-    /// added again with its data.
+    /// Whether the cluster was founded a second time, by a quorate view of only newcomers, at least one of them on a
+    /// replacement disk.
     /// </summary>
+    /// <remarks>
+    /// Two cases count. In the first, the view lacked a member, and its nodes could not know of the first cluster:
+    /// their machines had no evidence of it, or the protocol level was below <c>FeatureLevel.Identity</c>. In the
+    /// second, the view lacked only removed nodes, and one of those is later added again with its old data.
+    /// </remarks>
     public bool WasFoundedAgain { get; private set; }
 
     /// <summary>
@@ -189,16 +192,17 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
             .IsEmpty;
 
     /// <summary>
-    /// Updates the state of a rolled-back node from its view. With a snapshot from before its first quorum, a node is a
-    /// newcomer anyway, but keeps its old primary views of process groups.
+    /// Removes a node from <c>_rolledBack</c> once its view shows that the rollback can be detected. If the snapshot is
+    /// from before the node's first quorum, the node is a newcomer even if no peer has noticed the rollback. The node
+    /// may then go on using the outdated primary views in the snapshot.
     /// </summary>
     private void TrackRollback(ITruth truth, View view, NodeId node)
     {
         if (view.WentBack.Contains(node)) _withOldPrimaries -= node;
         if (!_rolledBack.Contains(node) || !IsRollbackDetectable(view, node)) return;
 
-        // The node counts as a newcomer only because its snapshot is that old, and not because a peer has noticed the
-        // rollback. It stays in _rolledBack until it has quorum.
+        // A newcomer that is not in WentBack is a newcomer only because its snapshot predates its first quorum. Such a
+        // node stays in _rolledBack until it has quorum.
         var keepsPrimaries = (view.Newcomers - view.WentBack).Contains(node);
         if (keepsPrimaries && !truth.Quorate(node)) return;
         _rolledBack -= node;
@@ -206,8 +210,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     }
 
     /// <summary>
-    /// Returns whether the node's rollback was noticed, or a peer could have noticed it. Its vote is then not exempt,
-    /// whatever the view says about the node.
+    /// Returns whether the view treats the node as a newcomer, or has a peer that must be able to detect the rollback.
+    /// A vote from the rolled-back disk then earns the run no exemption.
     /// </summary>
     private bool IsRollbackDetectable(View view, NodeId node) =>
         view.Newcomers.Contains(node) || (!WasRecovered && _rollbackDetection.CanDetect(view, node));

@@ -5,12 +5,14 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// An oracle that decides which sets of nodes must get quorum under the quorum rules that depend on history, such as
-/// last man standing, tie-breakers and witnesses. It uses only the observed views and the injected faults. A view is
-/// <em>settled</em> once it has had quorum without a fault for long enough that its members have caught up and adapted
-/// the electorate. Each later view or cluster file may or may not have changed the electorate again. A set of nodes is
-/// therefore an expected winner only if it wins under all of these possible electorates.
+/// Predicts, for checkers, which sets of nodes must get quorum under the quorum rules that depend on history, such as
+/// last man standing, tie-breakers and witnesses. It uses only the observed views and the injected faults.
 /// </summary>
+/// <remarks>
+/// A view is <em>settled</em> once it has had quorum without a fault for long enough that its members have caught up
+/// and adapted the electorate. Each later view or cluster file may or may not have changed the electorate again. A set
+/// of nodes is therefore an expected winner only if it wins under all of these possible electorates.
+/// </remarks>
 internal sealed class QuorumOracle(ITruth truth)
 {
     /// <summary>
@@ -19,7 +21,7 @@ internal sealed class QuorumOracle(ITruth truth)
     /// </summary>
     private const int LinkRecoveryJoinIntervals = 64;
 
-    // The last settled view, and the quorate views after it.
+    // The views that may have set the electorate: the last settled view, and the quorate views after it.
     private readonly List<View> _views = [];
 
     // The cluster files whose rules may be in force, oldest first. The last is the current one.
@@ -29,10 +31,10 @@ internal sealed class QuorumOracle(ITruth truth)
     // For each node, the disk that it had when it was last in a settled view.
     private readonly int?[] _settledDisks = new int?[truth.Cluster.Nodes.Count];
 
-    // The current quorate view, if no fault affects it ("calm"). It settles once it has stayed calm for long enough.
+    // The current quorate view and since when no fault has affected it; null if there is no such view.
     private (View View, long Since)? _faultFreeView;
 
-    // The last settled view, and since when it had been calm; null until one has settled.
+    // The last settled view, and the time at which it became free of faults; null until a view has settled.
     private (View View, long Since)? _settledView;
 
     // The revision of the cluster file at the last check.
@@ -76,6 +78,7 @@ internal sealed class QuorumOracle(ITruth truth)
     public void Update()
     {
         if (_faultFreeView is { } calm && truth.Now - calm.Since >= GetSettlingTime(_files[^1]).Ticks) Settle(calm);
+        // A file's Agreed is the revision of it that the members last agreed on.
         var hasNewRevision = _files[^1].Agreed != truth.Cluster.Agreed;
         if (hasNewRevision) _files.Add(truth.Cluster);
         if (_settledView is not null && IsReinstalled()) ResetAfterReinstall();
@@ -85,7 +88,7 @@ internal sealed class QuorumOracle(ITruth truth)
         var wasReinstalled = _grantCountAtReinstall is not null;
         HasLostWriteQuorum |= wasReinstalled || _views.Exists(HasLostQuorumOfDisks);
 
-        // The calm time starts again with another view, a new cluster file, or a change in the witness's faults.
+        // The settling time starts again with another view, a new cluster file, or a change in the witness's faults.
         var faultFreeView = _views.FindLast(view => IsQuorateOnAllMembers(view) && IsHealthy(view.Nodes));
         if (faultFreeView is null) _faultFreeView = null;
         else if (!ReferenceEquals(faultFreeView, _faultFreeView?.View) || HasFileOrWitnessChanged())
@@ -167,7 +170,8 @@ internal sealed class QuorumOracle(ITruth truth)
 
         Handovers.OnSettled(calm.View, _files[^1]);
 
-        // If the members would lose quorum under a new file, they keep the old electorate.
+        // The earlier files go out of force only if the members have a majority under the newest file. Members that
+        // would lose quorum under it keep the old electorate.
         if (!VoteMajority.IsHeldBy(calm.View.Nodes, _files[^1])) return;
         _files.RemoveRange(0, _files.Count - 1);
         IsFounding = false;
@@ -245,12 +249,15 @@ internal sealed class QuorumOracle(ITruth truth)
         foreach (var view in _views) possibleVoters |= view.Nodes;
 
         // Without a tie-breaker, the electorate does not shrink to two votes: two members keep an absent third voter,
-        // which may be any configured member. The margin of a set over itself is its number of votes.
-        var mayKeepAbsentVoter = _settledView is { View.Nodes: var settled }
+        // which may be any configured member.
+        if (_settledView is { View.Nodes: var settled }
             && file.Quorum.AutoTieBreaker is null
-            && !nodes.Contains(possibleVoters)
-            && VoteMajority.CountVoteMargin(settled, settled, file) <= 2;
-        if (mayKeepAbsentVoter) possibleVoters |= file.MemberNodes;
+            && !nodes.Contains(possibleVoters))
+        {
+            // The margin of a set over itself is its number of votes.
+            var settledVotes = VoteMajority.CountVoteMargin(settled, settled, file);
+            if (settledVotes <= 2) possibleVoters |= file.MemberNodes;
+        }
 
         // Assume the worst case, in which every possible voter outside these nodes counts against them.
         var electorates = _views.Select(view => view.Nodes).Append(possibleVoters)
@@ -261,8 +268,8 @@ internal sealed class QuorumOracle(ITruth truth)
     }
 
     /// <summary>
-    /// Returns the tie-breaking result of a quorum plug-in. Like <c>auto-tie-breaker</c>, a plug-in is certain to count
-    /// in favour only after a view has settled.
+    /// Returns 1 if a quorum plug-in is certain to break a tie in favour of the nodes, a negative number if it prefers
+    /// the other voters, and otherwise 0. A plug-in is certain to help only after a view has settled.
     /// </summary>
     private int GetPlugInMargin(NodeSet nodes, NodeSet voters, ClusterConfiguration file) =>
         Math.Min(VoteMajority.GetPlugInTiePreference(nodes, voters, file), _settledView is null ? 0 : 1);
@@ -284,8 +291,11 @@ internal sealed class QuorumOracle(ITruth truth)
             .Where(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
         var isWitnessUnchanged = witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness;
         if (!isWitnessUnchanged || !Handovers.AllowsToWin(nodesWithSettledDisks, file)) return false;
-        if (nodes.Where(witness.IsReachableFrom) != nodes) return false;
-        if (!_views.TrueForAll(view => view.Nodes.Overlaps(nodesWithSettledDisks))) return false;
+        var allReachWitness = nodes.Where(witness.IsReachableFrom) == nodes;
+        if (!allReachWitness) return false;
+        var isRepresentedInEveryView = _views.TrueForAll(view => view.Nodes.Overlaps(nodesWithSettledDisks));
+        if (!isRepresentedInEveryView) return false;
+
         // Each vote that the witness has given since the settled view must have gone to a view with one of these nodes.
         // Votes from before a reinstall do not count, and neither do those that a clone of a node has wrongly got.
         return witness.Grants.Skip(_grantCountAtReinstall ?? 0).Except(witness.StolenGrants).All(

@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Tracks the nodes on which some cause is in force, or has been since the cluster last settled.</summary>
+/// <summary>
+/// Tracks the nodes on which one cause is in force, or has been since the cluster last settled. A cause is a condition
+/// that justifies a stop or a demotion, such as a lost node. Checkers use one tracker for each cause.
+/// </summary>
 internal sealed class RecentCauseTracker(SettlingTracker settling)
 {
     // By node index: when the cause last ended there, including the time for which it lingers, in ticks.
@@ -36,7 +39,7 @@ internal sealed class RecentCauseTracker(SettlingTracker settling)
         Active = active;
     }
 
-    /// <summary>Records a momentary cause on these nodes.</summary>
+    /// <summary>Records that the cause ends now on these nodes. Also used for a cause that lasts only a moment.</summary>
     public void Mark(NodeSet nodes, TimeSpan lingerTime = default)
     {
         if (nodes.IsEmpty) return;

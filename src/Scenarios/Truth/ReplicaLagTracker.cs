@@ -28,7 +28,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     // The nodes whose disk was replaced since the last check.
     private NodeSet _justReplaced;
 
-    // The horizon at the last check. It moves each time that the whole cluster has settled.
+    // The value of FullyHealthyHorizon at the last check. That time advances whenever the whole cluster has settled.
     private long _lastHorizon;
 
     /// <summary>The nodes whose disk was replaced since the whole cluster last settled.</summary>
@@ -38,8 +38,8 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     public NodeSet HadQuorumAlone { get; private set; }
 
     /// <summary>
-    /// Whether, since the whole cluster last settled, all members have met and those with replaced disks had a
-    /// majority.
+    /// Whether, since the whole cluster last settled, there was a view of all members in which the members with
+    /// replaced disks had a majority.
     /// </summary>
     public bool HasLostMajority { get; set; }
 
@@ -50,8 +50,8 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     public bool HasUnnoticedRollback { get; set; }
 
     /// <summary>
-    /// Whether the log entry that was applied last is the furthest that any node has ever applied. Invariant S6 would
-    /// then have noticed any lost commit.
+    /// Whether the log entry that was applied last is the furthest that any node has ever applied. Invariant S6
+    /// (<c>state-agreement</c>) would then have noticed any lost commit.
     /// </summary>
     public bool IsLogComplete { get; set; }
 
@@ -74,13 +74,14 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     /// </summary>
     public bool MayBeBehind(NodeId node) => _behind.Contains(node);
 
+    /// <summary>Updates which nodes are behind, after an event of the run.</summary>
     /// <returns>
     /// True if the whole cluster has settled with an intact log, so that no earlier disk replacement has lost anything.
     /// </returns>
     public bool Update(ITruth truth)
     {
         var hasSettled = _lastHorizon != settling.FullyHealthyHorizon;
-        // Without exact facts, catching up cannot be observed, so settling stands in for it.
+        // Only the simulator can observe a node catching up. In the lab, a settled cluster counts as caught up.
         if (hasSettled && truth is not IExactTruth) _behind = NodeSet.Empty;
         var isIntact = hasSettled && IsLogComplete && !IsDamaged;
         if (isIntact)
@@ -124,7 +125,8 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         if (!nodes.Contains(view.Required) || HasStartedAlone(truth, node)) return true;
         if (behind.IsEmpty) return false;
 
-        // Under quorum rules, the partition was not found to win above. Otherwise the others must be a majority.
+        // Some nodes are behind. With quorum rules the partition may then wait, because winsByQuorumRule was false.
+        // Without them, it may wait only if its up-to-date nodes are no majority.
         return expectedWinners is not null || !VoteMajority.IsHeldBy(nodes - behind, truth.Cluster);
     }
 
@@ -177,7 +179,8 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         foreach (var node in _behind)
         {
             ref var since = ref _persistingSince[node.Index];
-            if (truth.Now - since > truth.Cluster.Timing.Token.Ticks) _behind -= node;
+            var hasPersisted = since is not null && truth.Now - since > truth.Cluster.Timing.Token.Ticks;
+            if (hasPersisted) _behind -= node;
             var isPersisting = _behind.Contains(node) && !IsBehind(truth, node) && truth.SoundSince(node) is not null;
             since = isPersisting ? since ?? truth.Now : null;
         }

@@ -27,12 +27,18 @@ public sealed class ResourceTruth(int nodes)
 
     private readonly List<ActiveInterval> _intervals = [];
 
-    // By node index: the daemon's incarnation and the machine's boot in which an action last failed, the number of
-    // failures in that boot, and the boot in which a failure last banned the resource. Zero means never.
+    // The next four arrays are indexed by node. Zero means never.
+
+    // The daemon's incarnation in which an action last failed.
     private readonly int[] _failedInIncarnation = new int[nodes];
+
+    // The machine's boot in which an action last failed, and the number of failures in that boot.
     private readonly int[] _failedInBoot = new int[nodes];
     private readonly int[] _failureCountInBoot = new int[nodes];
+
+    // The machine's boot in which a failure last banned the resource from the node.
     private readonly int[] _bannedInBoot = new int[nodes];
+
     private readonly List<BegunStart> _starting = [];
 
     // When the current outage began (-1 if there is none), and the total length of the earlier ones, in ticks.
@@ -104,7 +110,8 @@ public sealed class ResourceTruth(int nodes)
     internal NodeSet FailedOn { get; private set; }
 
     /// <summary>
-    /// For the promoted role, the nodes on which the agent has only recorded a demotion, so that the role continues.
+    /// For the promoted role, the nodes on which the agent has noted a demotion without carrying it out yet. The
+    /// instance there is still promoted.
     /// </summary>
     internal NodeSet DemotedOnRecord { get; private set; }
 
@@ -153,7 +160,10 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>Whether it has been active, and is active nowhere now.</summary>
     internal bool IsUnavailable => _outageStartedAt >= 0;
 
-    /// <summary>Whether an action failed in this incarnation of the node, which may keep it off there.</summary>
+    /// <summary>
+    /// Returns whether an action failed in incarnation <paramref name="life"/> of the node. Such a failure may keep the
+    /// resource off the node.
+    /// </summary>
     public bool HasFailedIn(NodeId node, int life) => _failedInIncarnation[node.Index] == life;
 
     /// <summary>Returns whether an action has failed on the node since that boot of its machine.</summary>
@@ -162,6 +172,7 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>Records that a failure has banned the resource from the node until the next boot.</summary>
     internal void Ban(NodeId node, int boot) => _bannedInBoot[node.Index] = boot;
 
+    /// <summary>Returns whether failures keep the resource off the node during this boot.</summary>
     /// <param name="threshold">The number of failures that also bans the resource, or zero for no limit.</param>
     internal bool IsBanned(NodeId node, int boot, int threshold) => IsHopeless || _bannedInBoot[node.Index] == boot
         || (threshold > 0 && HasFailedSince(node, boot) && _failureCountInBoot[node.Index] >= threshold);
@@ -193,10 +204,12 @@ public sealed class ResourceTruth(int nodes)
         _ending -= node;
     }
 
+    /// <summary>Adds the node to <see cref="Stopping"/>, if the resource is active there.</summary>
     public void StopBegins(NodeId node) => Stopping |= ActiveOn & NodeSet.Of(node);
 
     /// <summary>
-    /// Records the beginning of a stop, or of the demotion that ends this role. A live migration is neither.
+    /// Removes the node from <see cref="ServingOn"/>, because a stop has begun there, or the demotion that ends this
+    /// role. Unlike <see cref="StopBegins"/>, this does not apply to a live migration.
     /// </summary>
     internal void BeginEnding(NodeId node) => _ending |= PresentOn & NodeSet.Of(node);
 

@@ -14,7 +14,8 @@ internal sealed class RollbackDetectionTracker
     private readonly Dictionary<NodeId, int?> _snapshotIncarnations = [];
     private readonly List<SharedView> _sharedViews = [];
 
-    // For each node, the peers that it has had in any view at protocol level 4 since its snapshot.
+    // For each node, the peers that have been in its views since its snapshot. Only views whose protocol level is at
+    // least FeatureLevel.NewDisks count.
     private readonly Dictionary<NodeId, NodeSet> _peersSinceSnapshot = [];
 
     public void OnSnapshot(NodeId node)
@@ -27,16 +28,17 @@ internal sealed class RollbackDetectionTracker
     public void OnNewDisk(NodeId node) => _sharedViews.RemoveAll(each => each.Peer == node);
 
     /// <summary>
-    /// Returns whether a member of the view can certainly detect the node's rollback. An incarnation that reuses a
-    /// forgotten number is indistinguishable from the forgotten one.
+    /// Returns whether a member of the view can certainly detect the node's rollback. That takes a peer that has
+    /// persisted a view shared with the node. The node's incarnation number must also be higher than in every shared
+    /// view, because a peer cannot tell a reused number from the incarnation that the rollback made the node forget.
     /// </summary>
     public bool CanDetect(View view, NodeId node) =>
         _sharedViews.Exists(each => each.Node == node && each.IsPersisted && view.Contains(each.Peer))
         && !_sharedViews.Exists(each => each.Node == node && each.Incarnation >= view.IncarnationOf(node));
 
     /// <summary>
-    /// Returns whether the view has a peer that the node has met since its snapshot. Otherwise no member can remember a
-    /// promise that the snapshot lacks.
+    /// Returns whether the view has a peer that the node has met since its snapshot. Only such a peer can remember
+    /// something about the node that the snapshot lacks.
     /// </summary>
     public bool MayDetect(View view, NodeId node) => _peersSinceSnapshot.GetValueOrDefault(node).Overlaps(view.Nodes);
 
@@ -51,7 +53,8 @@ internal sealed class RollbackDetectionTracker
         foreach (var each in _sharedViews)
         {
             each.IsPersisted |= truth.Now - each.HealthySince > truth.Cluster.Timing.Token.Ticks;
-            if (truth.SoundSince(each.Peer) is not { } since || since > each.HealthySince) each.HealthySince = null;
+            var hasHadFault = truth.SoundSince(each.Peer) is not { } since || since > each.HealthySince;
+            if (hasHadFault) each.HealthySince = null;
         }
 
         foreach (var node in truth.Cluster.MemberNodes - rolledBack)
@@ -59,6 +62,8 @@ internal sealed class RollbackDetectionTracker
             if (!_snapshotIncarnations.TryGetValue(node, out var incarnation)) continue;
             if (truth.ViewOf(node) is { Level: >= FeatureLevel.NewDisks } view)
                 _peersSinceSnapshot[node] |= view.Nodes - node;
+
+            // The first check after a snapshot notes the node's incarnation. Only later incarnations' views count.
             if (incarnation is null) _snapshotIncarnations[node] = truth.LifeOf(node);
             else if (truth.LifeOf(node) > incarnation) RecordSharedViews(truth, node);
         }

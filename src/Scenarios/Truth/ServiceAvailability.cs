@@ -73,7 +73,7 @@ internal sealed class ServiceAvailability
     /// <summary>The outages of a service that began at this time or later, in ticks.</summary>
     public (long From, long Until)[] GetOutagesSince(string service, long time)
     {
-        // An estimated start is earlier than the recorded one, but must not reach into the previous outage.
+        // The estimate may move an outage's start earlier, but never into the previous outage.
         var outages = GetHistory(service).GetOutages(Truth.Now).Where(each => each.From >= time).ToArray();
         for (var i = 0; i < outages.Length; i++)
             outages[i].From = Math.Max(EstimateRealOutageStart(outages[i].From), i == 0 ? 0 : outages[i - 1].Until);
@@ -112,9 +112,9 @@ internal sealed class ServiceAvailability
             var dependency = replica.Dependencies[i];
             var providers = NodeSet.Empty;
             for (var j = 0; j < dependency.AnyOf.Count; j++) providers |= GetServingNodes(dependency.AnyOf[j]);
-            // A local dependency must run on the serving node. Any other must only run somewhere, so it removes all
-            // nodes if it runs nowhere, and otherwise none.
-            if (dependency.IsLocal || providers.IsEmpty) nodes &= providers;
+            // A local dependency must run on the serving node. Any other dependency must only run somewhere.
+            if (dependency.IsLocal) nodes &= providers;
+            else if (providers.IsEmpty) nodes = NodeSet.Empty;
         }
 
         return nodes;
@@ -167,6 +167,7 @@ internal sealed class ServiceAvailability
     {
         var nodes = GetServingNodes(service);
         var history = GetHistory(service.Id);
+        // During an outage, record even unchanged nodes: the outage ends if the service is no longer meant to run.
         if (nodes == history.Nodes && history.DownSince is null) return;
         history.Record(Truth.Now, nodes, shouldRun: !nodes.IsEmpty || service.ShouldRun(Truth));
     }

@@ -26,7 +26,7 @@ internal sealed class ServiceCatalog
 
     private readonly ILookup<string, GroupPrefix> _partsByName;
 
-    // By group index: what the group needs, each with the role in which it needs that.
+    // By group index: the group's dependencies, each with the role of the group to which it applies.
     private readonly ILookup<int, (Role DependentRole, ServiceDependency Need)> _dependenciesByGroup;
 
     // By service id: the addresses that are colocated with it, each with the role that it follows.
@@ -128,8 +128,8 @@ internal sealed class ServiceCatalog
     {
         var role = groups.First() is { IsPromotable: true, StaysUnpromoted: false } ? Role.Promoted : Role.Started;
         var replicas = groups.Select(group => CreateReplica(new GroupPrefix(group, group.StartedMembers, role)));
-        // A promotable service has only the addresses that follow its primary. That of a standby is a service of its
-        // own.
+        // A promotable service has only the addresses that follow its primary. An address that follows a standby is a
+        // service of its own.
         var addresses = _addressesByService[groups.Key]
             .Where(each => role != Role.Promoted || each.PrimaryRole == Role.Promoted);
         return new ClientService(groups.Key, [.. replicas], [.. addresses.Select(each => each.Address)]);
@@ -150,8 +150,11 @@ internal sealed class ServiceCatalog
             if (dependencies[i].AnyOf is not [var part]) continue;
             foreach (var (dependentRole, dependency) in _dependenciesByGroup[part.Group.Index])
             {
+                // A dependency of the promoted or unpromoted role applies only to a part in that role.
                 var applies = dependentRole is not (Role.Promoted or Role.Unpromoted) || dependentRole == part.Role;
-                if (!applies || dependency.AnyOf.Count == 0 || !seen.Add(dependency)) continue;
+                if (!applies || dependency.AnyOf.Count == 0) continue;
+                var isNew = seen.Add(dependency);
+                if (!isNew) continue;
                 // A dependency is local to the root only if each link of the chain is.
                 dependencies.Add(dependency with { IsLocal = dependency.IsLocal && dependencies[i].IsLocal });
             }

@@ -87,8 +87,8 @@ internal sealed class SettlingTracker
     }
 
     /// <summary>
-    /// Records the end of a monitor. It stays on the list for as long again as it took, up to a second, because a stop
-    /// that has waited for it needs a moment to begin.
+    /// Records the end of a monitor. A stop that has waited for the monitor needs a moment to begin. So the monitor
+    /// stays in <c>_monitors</c> for a further time equal to its duration, but for at most one second.
     /// </summary>
     public void OnMonitorEnds(NodeId node, int resource, long now)
     {
@@ -139,8 +139,8 @@ internal sealed class SettlingTracker
     }
 
     /// <summary>
-    /// The nodes that run although the quorate ones have fenced them, and that a lasting fault keeps out. They disturb
-    /// the others no more than a node that is off.
+    /// Returns the nodes that still run although the quorate nodes have fenced them, and that cannot rejoin because
+    /// they are frozen or cut off. Such a node disturbs the cluster no more than a node that is off.
     /// </summary>
     private static NodeSet FindFencedOutsiders(ITruth truth, NodeSet up)
     {
@@ -191,12 +191,14 @@ internal sealed class SettlingTracker
         return truth.HaveOneView(up - truth.RemoteNodes, truth.RemoteNodes);
     }
 
-    /// <summary>
-    /// Returns whether the node is leaving, or is impaired: it has neither good links to a majority (<c>WellSince</c>),
-    /// nor good links to all running nodes (<c>FaultlessSince</c>), or has a fault of its own.
-    /// </summary>
-    private static bool IsImpairedOrLeaving(IExactTruth truth, NodeId node) =>
-        (truth.WellSince(node) ?? truth.FaultlessSince(node)) is null || truth.IsLetGo(node);
+    /// <summary>Returns whether the node is impaired, or has been allowed to leave the cluster.</summary>
+    private static bool IsImpairedOrLeaving(IExactTruth truth, NodeId node)
+    {
+        // Both times require that the node has no fault of its own. WellSince also requires good links to a majority,
+        // and FaultlessSince good links to all running nodes.
+        var isImpaired = truth.WellSince(node) is null && truth.FaultlessSince(node) is null;
+        return isImpaired || truth.IsLetGo(node);
+    }
 
     /// <summary>
     /// Returns whether the cluster waits for an absent node. A node that left cleanly may keep its resources, by the

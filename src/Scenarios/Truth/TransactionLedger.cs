@@ -23,10 +23,10 @@ public sealed class TransactionLedger
     private readonly HashSet<string> _committed = [];
     private readonly List<long> _inDoubtDurations = [];
 
-    // The branches that were prepared when an operator gave up the history that may have had their outcome.
+    // The branches that were in doubt when an operator gave up the cluster's history. Their outcomes may be lost.
     private readonly HashSet<string> _orphanedBranches = [];
 
-    // The domains of the branches that have ended since a history was last given up.
+    // The domains that the current history knows: a branch of each has ended since the history was last given up.
     private readonly HashSet<string> _liveDomains = [];
 
     /// <summary>A sentence about the first violation, or null.</summary>
@@ -35,7 +35,7 @@ public sealed class TransactionLedger
     /// <summary>A sentence about a branch that a store has neither committed nor rolled back, or null.</summary>
     public string? InDoubt => _preparedAt.Count == 0 ? null : $"{_preparedAt.First().Key} is still prepared";
 
-    /// <summary>For how long branches were prepared before they ended, in ticks.</summary>
+    /// <summary>For each branch that has ended, how long it was in doubt, in ticks.</summary>
     public IReadOnlyList<long> Doubts => _inDoubtDurations;
 
     internal bool IsUsed => _outcomes.Count + _preparedAt.Count > 0;
@@ -72,8 +72,8 @@ public sealed class TransactionLedger
     public void RolledBack(string store, string branch, long now) => EndBranch(store, branch, isCommitted: false, now);
 
     /// <summary>
-    /// Records an attempt to commit a branch that is not prepared. This is a violation unless another client has
-    /// committed it.
+    /// Records an attempt to commit a branch that is not prepared. This is a violation unless the branch is already
+    /// committed, as when another client was first.
     /// </summary>
     public void CommitsAgain(string store, string branch)
     {

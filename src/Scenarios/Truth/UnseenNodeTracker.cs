@@ -4,10 +4,11 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Tracks when a quorate partition last assumed that a running node was off because of <c>startup-fencing: false</c>.
-/// That option lets a cluster start after a power failure without waiting for an absent node. A member cannot
-/// distinguish that case from its own reboot while the absent node is merely disconnected, so both then run the
-/// resources.
 /// </summary>
+/// <remarks>
+/// That option lets a cluster start after a power failure without waiting for a node that no member has seen. But if n1
+/// reboots while n2 is merely disconnected, n1 has not seen n2 either, and both nodes then run the resources.
+/// </remarks>
 internal sealed class UnseenNodeTracker
 {
     /// <summary>The time within which a healthy member has persisted the nodes of its view.</summary>
@@ -45,7 +46,8 @@ internal sealed class UnseenNodeTracker
     }
 
     /// <summary>
-    /// Models which nodes a member must remember: those seen since its boot, and those that it had lost before.
+    /// Models which nodes one member must remember having seen. These are the nodes in its views since its boot, and
+    /// the nodes that had already dropped out of its view before the boot.
     /// </summary>
     private sealed class Memory(int disk)
     {
@@ -65,12 +67,17 @@ internal sealed class UnseenNodeTracker
 
         public void Update(IExactTruth truth, NodeId node)
         {
-            if (truth.Now - _healthySince > PersistDelayTicks)
+            var hasPersistedView = truth.Now - _healthySince > PersistDelayTicks;
+            if (hasPersistedView)
             {
                 _seenAfterRestart = Seen;
                 _seenAfterReboot = Seen - _view;
             }
-            if (!truth.HasPower(node) || truth.IsLetGo(node)) _seenAfterRestart = _seenAfterReboot;
+
+            var isOffOrLeaving = !truth.HasPower(node) || truth.IsLetGo(node);
+            if (isOffOrLeaving) _seenAfterRestart = _seenAfterReboot;
+
+            // Without a view the daemon is down or starting, so the member knows only what it has persisted.
             if (truth.ViewOf(node) is not { } view)
             {
                 Seen = _seenAfterRestart;

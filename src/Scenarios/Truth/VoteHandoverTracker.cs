@@ -5,8 +5,9 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Tracks the deciding votes that nodes may have handed over when they left cleanly, and that no later view has
-/// cancelled. The nodes that receive such a vote are called heirs.
+/// Tracks handovers of the deciding vote, for <see cref="QuorumOracle"/>. When nodes leave cleanly, their view may hand
+/// the vote that breaks a tie to the nodes that stay, which are called heirs. The handover holds until a later view
+/// cancels it.
 /// </summary>
 internal sealed class VoteHandoverTracker
 {
@@ -29,8 +30,8 @@ internal sealed class VoteHandoverTracker
     }
 
     /// <summary>
-    /// Discards the handovers from before a settled view. They are kept if the view is a half that the file's
-    /// tie-breaker does not favour, and there is no witness.
+    /// Discards the handovers from before a settled view, if the view does not need them: the cluster has a witness,
+    /// the view has a majority, or the view contains the node that <c>auto-tie-breaker</c> names.
     /// </summary>
     public void OnSettled(View view, ClusterConfiguration file)
     {
@@ -48,7 +49,10 @@ internal sealed class VoteHandoverTracker
         && _activeHandovers.Exists(
             each => each.View.Packed < view.Id.Packed && HoldsVoteOfHeirs(view.Nodes, each.Heirs, file));
 
-    /// <summary>Whether no handover keeps these nodes from winning.</summary>
+    /// <summary>
+    /// Returns whether no handover keeps these nodes from winning. Under the lms algorithm, they need one voting heir
+    /// of each handover, so that no other partition has all of the heirs. Otherwise they must hold each handed-over vote.
+    /// </summary>
     public bool AllowsToWin(NodeSet nodes, ClusterConfiguration file) => _activeHandovers.TrueForAll(each =>
         IsLms(file) ? nodes.Overlaps(GetVoters(each.Heirs, file)) : HoldsVoteOfHeirs(nodes, each.Heirs, file));
 

@@ -45,7 +45,10 @@ internal static class VoteMajority
         return false;
     }
 
-    /// <summary>The node that <c>auto-tie-breaker</c> names after a view of these members; empty for none.</summary>
+    /// <summary>
+    /// Returns the node that <c>auto-tie-breaker</c> chooses among these members, as a set of one. The set is empty if
+    /// there is no such node.
+    /// </summary>
     public static NodeSet FindAutoTieBreaker(NodeSet members, ClusterConfiguration cluster)
     {
         var voters = (members & cluster.MemberNodes).Where(node => cluster.Nodes[node.Index].Votes > 0)

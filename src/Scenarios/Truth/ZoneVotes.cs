@@ -21,8 +21,14 @@ internal static class ZoneVotes
         {
             var path = cluster.Nodes[node.Index].Zone;
             var votes = cluster.Nodes[node.Index].Votes;
-            if (path == zone) margin += nodes.Contains(node) ? votes : -votes;
-            if (path == zone || counted.Contains(node)) continue;
+            if (path == zone)
+            {
+                margin += nodes.Contains(node) ? votes : -votes;
+                continue;
+            }
+
+            // A child zone is counted once, at its first node.
+            if (counted.Contains(node)) continue;
 
             // Zones are paths. The child is this node's path, cut off one level below the zone.
             var slash = path.IndexOf('/', zone.Length + 1);

@@ -53,6 +53,7 @@ internal static class AgentFaults
         {
             var action = draw.OneOf<AgentAction>(actions);
             var isFailure = faultKind is ResourceFaultKind.Fail or ResourceFaultKind.Partial;
+            // A lying monitor reports "not running", and a lying start or stop reports success.
             var lyingExitCode = action == AgentAction.Monitor ? NotRunning : Success;
             var exitCode = isFailure ? GenericError : lyingExitCode;
             var resource = draw.Resource;

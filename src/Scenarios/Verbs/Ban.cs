@@ -9,7 +9,7 @@ internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : D
         "ban", VerbFamily.Operator,
         """
         description: >-
-          An operator keeps a resource or group off the nodes, until unmove. The end of for is an unmove.
+          An operator keeps a resource or group off the nodes, until an unmove step or the end of the step's 'for' time.
         type: object
         required: [resource, node]
         additionalProperties: false
@@ -57,6 +57,7 @@ internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : D
             stage.Injector.SendCommand(OperatorAction.Ban, node, Group, Lifetime);
         }
 
+        // If no node was selected, nothing was banned and there is nothing to undo.
         return Nodes.Named.IsEmpty ? NoUndo : () => new Unmove(Group).Execute(stage);
     }
 

@@ -4,16 +4,13 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A kind of fault or repair in a <see cref="FaultBudget"/>. The "calm time" is the budget's wait between two moves.
+/// A kind of step that a run with a <see cref="FaultBudget"/> can choose: a fault, or a repair such as a power-on.
 /// </summary>
-/// <param name="FindTargets">The sets of nodes that it can hit now.</param>
+/// <param name="FindTargets">Returns the targets: each is a set of nodes to which the move can be applied now.</param>
 /// <param name="CreateVerb">
 /// Creates an ordinary verb, so that the move is reported, checked and shrunk like a written step.
 /// </param>
-/// <remarks>
-/// A move is one choice of a budgeted run: a fault, or a repair such as a power-on. Each target is a set of nodes to
-/// which the move can be applied.
-/// </remarks>
+/// <remarks>The "calm time" is the budget's wait between two moves.</remarks>
 internal sealed record BudgetMove(
     string Name,
     string Description,
@@ -88,8 +85,9 @@ internal sealed record BudgetMove(
         (_, nodes) => new PowerOn(NodeSelector.Of(nodes)));
 
     public static BudgetMove Rejoin { get; } =
-        new("heal", "The partition ends.", stage =>
-            SingleTargetIf(stage, isPossible: true), (_, _) => new Heal(NodeSelector.All));
+        new("heal", "The partition ends.",
+            stage => SingleTargetIf(stage, isPossible: true),
+            (_, _) => new Heal(NodeSelector.All));
 
     /// <summary>Returns why the move is impossible in a cluster, or null if it is possible.</summary>
     public Func<ClusterConfiguration, string?> FindObstacle { get; private init; } = _ => null;

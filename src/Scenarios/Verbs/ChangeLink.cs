@@ -35,6 +35,7 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
             CreateFaultKind(
                 "small-packets", "Large packets are lost.", weight: 3, change => change.DropLarger is not null,
                 draw => LinkChange.None with { DropLarger = draw.Between(60, 1_200) }),
+            // Every link change that the kinds above do not match counts as a lossy link.
             CreateFaultKind("lossy-link", "Packets are lost, doubled and reordered.", weight: 5, _ => true,
                 draw => LinkChange.None with
                 {
@@ -56,8 +57,8 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
     public override bool IsEndedBy(Verb later) => later is Heal { HealsAllNodes: true };
 
     /// <summary>
-    /// Returns the capability that a change needs. One that only drops packets needs less than one that delays or
-    /// alters them.
+    /// Returns the capability that the test environment needs for a change: <c>ThinLinks</c> if the change only drops
+    /// packets, and <c>ShapeLinks</c> if it does anything else, such as delaying or altering them.
     /// </summary>
     internal static Act GetRequiredCapability(LinkChange change) =>
         change with { Loss = null, DropLarger = null } == LinkChange.None ? Act.ThinLinks : Act.ShapeLinks;

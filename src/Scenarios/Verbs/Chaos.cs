@@ -27,7 +27,7 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
         """
         description: >-
           Random faults. The seed chooses the kinds of fault and their rate, and draws the faults at random
-          intervals. Needs for.
+          intervals. The key 'for' is required.
         type: object
         additionalProperties: false
         properties:
@@ -42,8 +42,8 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
             default: 5s
           mix:
             description: >-
-              The kinds of fault to choose from: a list, or names with weights from 1 to 1000. The default
-              is every safe kind that this cluster can have; operators means their commands, without reconfigure.
+              The kinds of fault to choose from: a list, or names with weights from 1 to 1000. The default, 'all',
+              is every safe kind that this cluster can have. 'operators' is all operator commands except reconfigure.
             anyOf:
               - {const: all}
               - {const: operators}
@@ -56,7 +56,7 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
             type: boolean
             description: >-
               Adds the kinds of fault under which no cluster can be safe, such as a power switch that lies.
-              Excludes mix.
+              Not allowed together with 'mix'.
             default: false
           then:
             enum: [heal-all, heal-core, sick-node, nothing]
@@ -67,7 +67,7 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
                 Every link works again and every node gets power. At most a minority of the disks is damaged
                 permanently.
               - >-
-                The same for a core of nodes that should have quorum, drawn from the seed. Every other node
+                As heal-all, but only for a random set of nodes that should have quorum, the core. Every other node
                 stays off, dead, frozen or partitioned.
               - >-
                 The same as heal-all, except that one node stays sick to the end: its links, its processor or its

@@ -148,7 +148,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         {
             RunVerb(new Heal(NodeSelector.All));
 
-            // Abandon no node during a restart, because the restarted node would come back anyway.
+            // While a restart is pending, all nodes form the core: the restart would bring an isolated node back.
             var core = chaos.Then == ChaosEnd.HealCore && _pendingRestarts == 0 ? ChooseRandomCore() : _allNodes;
             IsolateOutsiders(core, _allNodes - core);
             RecoverCore(core);
@@ -251,8 +251,8 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         StartCoreNodes(core);
 
         // A fencing request, or a disk write that will fail, may still be in progress and take a core node down again.
-        // So start the nodes once more later. Until then, keep the run going while too few of them are up, because a
-        // run that ended in that state would say nothing about invariant L1.
+        // So start the nodes once more later. Until then, keep the run going while too few of them are up for quorum,
+        // because a run that ended in that state could not check invariant L1, that the cluster converges.
         var hasStartedAgain = false;
         _stage.IsRecoveryPending = () => !hasStartedAgain && !CanHaveQuorum(FindNodes(_stage.Facts.IsUp) & core);
         _stage.Schedule(RequestDrainTime, () =>

@@ -9,7 +9,7 @@ public sealed record ClockFreeze(NodeSelector Nodes) : DirectVerb
     internal static VerbKind Definition { get; } = new(
         "clock-freeze", VerbFamily.Clocks,
         """
-        description: The clocks of the node freeze, and no timer expires. Needs for.
+        description: The clocks of the node freeze, and no timer expires. The key 'for' is required.
         $ref: "#/definitions/target"
         examples:
           - {node: n1, for: 10s}

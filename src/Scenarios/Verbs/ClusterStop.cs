@@ -13,7 +13,8 @@ internal sealed record ClusterStop(NodeSelector Nodes) : DirectVerb
         "cluster-stop", VerbFamily.Operator,
         """
         description: >-
-          An operator stops the cluster from this node: all nodes of its view leave. They are started at the end of for.
+          An operator stops the cluster from this node: all nodes of its view leave. They start again when the step's
+          'for' time ends.
         $ref: "#/definitions/nodes"
         examples:
           - n1

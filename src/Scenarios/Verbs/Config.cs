@@ -19,15 +19,15 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
     internal static VerbKind Definition { get; } = new(
         "config", VerbFamily.Operator,
         """
-        description: "An operator's command at run time: one of these keys. Only disable and enable take for."
+        description: "An operator's command at run time: one of these keys. Only disable and enable allow 'for'."
         type: object
         additionalProperties: false
         properties:
           disable: {$ref: "#/definitions/id", description: Stops a resource or group and keeps it stopped.}
           enable: {$ref: "#/definitions/id", description: Lets a resource or group run again.}
           cleanup: {$ref: "#/definitions/id", description: Clears the failures of a resource.}
-          refresh: {$ref: "#/definitions/id", description: "Clears the failures of a resource, and looks how it is."}
-          reload: {$ref: "#/definitions/id", description: Changes a parameter that the agent can take up at once.}
+          refresh: {$ref: "#/definitions/id", description: "Clears the failures of a resource, and probes it again."}
+          reload: {$ref: "#/definitions/id", description: Changes a parameter that the agent applies without a restart.}
           restart: {$ref: "#/definitions/id", description: Stops a resource and starts it again.}
         oneOf:
           - {required: [disable]}
@@ -76,6 +76,8 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
         };
         stage.Report(kind, node: null, text);
         stage.Injector.SendCommand(action, node: default, Subject);
+
+        // Only disable and enable, which target a group, can be undone.
         if (TargetsResource(Change)) return NoUndo;
         var opposite = Change == ConfigChange.Disable ? ConfigChange.Enable : ConfigChange.Disable;
         return () => new Config(opposite, Subject).Execute(stage);

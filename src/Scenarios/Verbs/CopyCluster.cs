@@ -10,8 +10,9 @@ internal sealed record CopyCluster(ClusterCopyKind Mode) : DirectVerb
         "copy-cluster", VerbFamily.Outside,
         """
         description: >-
-          A copy of the cluster runs on other machines until the end of for. It reaches no node, but the arbiters and
-          quorum disks, where it asks for the vote and for each ticket. The simulator runs a model of it.
+          A copy of the cluster runs on other machines until the step's 'for' time ends. The copy reaches no node, but
+          it does reach the arbiters and quorum disks, and asks them for the vote and for each ticket. The simulator
+          runs a model of the copy.
         enum: [restored, cloned]
         enumDescriptions:
           - A backup is restored, as in a drill. The copy has quorum, and loses all nodes but one from time to time.

@@ -25,6 +25,7 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
     {
         For = UseOfFor.DownFor,
         Cures = ["restart", "power-on"],
+        // The random crashes of a single machine lose their unsynced writes three times in four.
         Faults =
         [
             new(
@@ -85,7 +86,7 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
         {
             stage.Injector.CutPower(node, "crashes", keepsUnsynced: !LoseUnsynced);
             if (DownFor is not { } down) continue;
-            // Decide has replaced the distribution by a fixed time, which First holds.
+            // Resolve has drawn a fixed downtime from the distribution, which First holds.
             stage.Schedule(down.First, () =>
             {
                 if (!stage.Facts.HasPower(node)) stage.Injector.PowerOn(node, BootsIn);

@@ -21,7 +21,7 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
     internal static VerbKind Definition { get; } = new(
         "database", VerbFamily.Operator,
         """
-        description: An operator runs ocf database. A refusal is not repeated. Only the simulator does this.
+        description: An operator runs 'ocf database', and does not retry if it is refused. Only in the simulator.
         type: object
         required: [id, do]
         additionalProperties: false
@@ -34,13 +34,14 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
             description: The command.
             enumDescriptions:
               - >-
-                The standbys restart, and one takes over. With the parameter settings the database has unlogged rows,
-                and if that names max_connections, the primary restarts in place to lower it.
-              - It goes back to two thirds of its writes. That needs the parameter pgbackrest.
-              - It is restored from the archive and from the WAL of one node. That needs the parameter pgbackrest too.
-              - It goes back to the data from before the last restore.
-              - It goes from version 15 to 16.
-              - It goes back to the data from before the upgrade.
+              - >-
+                The standbys restart, and one takes over. If the resource has the parameter 'settings', the database has
+                unlogged rows. If 'settings' names max_connections, the primary restarts in place to lower that value.
+              - The database goes back to when two thirds of its writes were done. Needs the parameter 'pgbackrest'.
+              - The database is restored from the archive and from the WAL of one node. Also needs 'pgbackrest'.
+              - The database goes back to the data from before the last restore.
+              - The database is upgraded from version 15 to 16.
+              - The database goes back to the data from before the upgrade.
               - The procedure that is under way ends.
         examples:
           - {id: vip, do: restart}

@@ -12,6 +12,7 @@ namespace Ocf.Scenarios;
 /// <see cref="DiskFaultKind.Replaced"/>, the node's downtime. For <see cref="DiskFaultKind.NoSpace"/>, the time until
 /// half of the reserve is used up.
 /// </param>
+/// <remarks>The "reserve" is disk space that a node's store sets aside for when the file system is full.</remarks>
 public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistribution Takes) : DirectVerb
 {
     /// <summary>A disk that is slower than this counts as a failure of its node.</summary>
@@ -54,8 +55,8 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
                 cluster stays safe.
               - Bits flip in a record, at once. The node refuses its next start.
               - >-
-                The last record reads as zeros, at once. The next start takes it for a torn write, and a promise
-                is lost. No cluster stays safe.
+                The last record reads as zeros, at once. The next start mistakes that for a torn write, so the node
+                forgets what it had promised its peers. No cluster stays safe.
               - The next record overwrites an earlier record. The node refuses its next start.
               - >-
                 An operator replaces the disk by an empty one. The cluster process ends and starts again as

@@ -8,8 +8,8 @@ internal sealed record EditCluster(string Command) : DirectVerb
         """
         description: >-
           An operator edits the configuration with these arguments of ocf: property set, constraint add, constraint
-          remove or resource update. Edits add up, and the end of for takes one back. A changed parameter restarts its
-          resource; simulated agents reload those whose name begins with "reloadable".
+          remove or resource update. Edits accumulate, and each is undone when its step's 'for' time ends. A changed
+          parameter restarts its resource, but simulated agents reload a parameter whose name begins with "reloadable".
         type: string
         examples:
           - constraint add location vip avoids n1
@@ -35,6 +35,7 @@ internal sealed record EditCluster(string Command) : DirectVerb
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.Reconfigure];
 
+    /// <summary>Whether the command has the form <c>resource update ID NAME=VALUE</c>.</summary>
     private bool SetsParameter => Command.Split(' ') is ["resource", "update", _, var first, ..] && first.Contains('=');
 
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Command);
@@ -59,12 +60,17 @@ internal sealed record EditCluster(string Command) : DirectVerb
         if (group.Instance is not null) return new EditCluster($"property set {property}");
         var score = draw.OneOf("-INFINITY", "200");
         var addConstraint = $"constraint add location {group.Id} on {node} score={score}";
+        // In a group of several members, stop the last one. For a single resource, change its monitor instead.
         var updateResource = group.Members is [_, .., var last]
             ? $"resource update {last.Id} meta target-role=Stopped"
             : $"resource update {group.Members[0].Id} op monitor timeout=30s";
         return new EditCluster(draw.OneOf($"property set {property}", addConstraint, updateResource));
     }
 
+    /// <summary>
+    /// Sets a parameter that restarts the resource ("port", two times in three) or one that reloads it. An instance of
+    /// a globally unique clone has no entry of its own in the file, so another kind of edit is drawn for it.
+    /// </summary>
     private static EditCluster CreateRandomParameterEdit(ChaosDraw draw) =>
         draw.Cluster.Resources[draw.Resource] is { Instance: null } resource
             ? new($"resource update {resource.Id} {draw.OneOf("port", "port", "reloadable")}={draw.Between(1, 3)}")

@@ -18,7 +18,7 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
     internal static VerbKind Definition { get; } = new(
         "fail-database", VerbFamily.Outside,
         """
-        description: A copy of a database has a fault until the end of for. Only the simulator does this.
+        description: A copy of a database has a fault until the step's 'for' time ends. Only in the simulator.
         type: object
         required: [id, how]
         additionalProperties: false
@@ -42,13 +42,13 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
               - archive-fails
             description: The kind of the fault.
             enumDescriptions:
-              - As a standby it admits no session. It can stream and be promoted, but sends no WAL.
-              - The server loads no new upstream and no new synchronous standbys.
+              - As a standby, the copy admits no session. It can stream and be promoted, but sends no WAL.
+              - The server ignores changes of its upstream server and of its synchronous standbys.
               - A standby replays nothing until it is restarted.
               - A standby replays nothing, and after a restart admits no session either.
-              - Its disk takes no WAL.
+              - The copy cannot write WAL to its disk.
               - A tablespace is missing. A standby that runs meanwhile has useless data afterwards.
-              - Once, the server dies and a backup is restored in place, which is older than any report of that copy.
+              - The server dies once, and its data is replaced by a backup older than any state that the copy reported.
               - Its data disk is full. A primary takes no writes, and a standby replays nothing.
               - As the primary it archives nothing, so only the copies have the newest WAL.
         examples:
@@ -74,7 +74,10 @@ internal sealed record FailDatabase(int Resource, NodeSelector Nodes, DatabaseFa
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) =>
         [this with { Nodes = resolver.ResolveRunning(Nodes) }];
 
-    /// <summary>Returns false for a resource that is not a database, and otherwise null for the default rule.</summary>
+    /// <summary>
+    /// Returns false if the resource is not a database. Otherwise returns null, which leaves the answer to the caller's
+    /// default rule.
+    /// </summary>
     internal override bool? HasEffectOn(IFacts facts) =>
         facts is ITruth truth && !truth.Cluster.Resources[Resource].IsDatabase ? false : null;
 

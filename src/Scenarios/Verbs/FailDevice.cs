@@ -43,17 +43,17 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
               - The device never answers and does nothing.
               - The device reports the node off and does nothing. No cluster stays safe.
               - The device works but is slow.
-              - The device turns the node off this much later, even if the request has timed out.
+              - The device turns the node off after the time in 'takes', even if the request has timed out.
               - >-
                 The device turns off another of its targets, if it has one, and reports success. No cluster
                 stays safe.
               - >-
                 The device is a management board on the power supply of its node. It never answers while the
                 node has no power.
-              - Each affected node finds an empty disk of its own in the place of the disk of a poison pill.
+              - Instead of the shared poison-pill disk, each affected node sees an empty disk of its own.
               - The device carries out the request, but its agent fails.
               - The agent fails to print its meta-data. All other actions work.
-              - The driver of a node's watchdog fails each call. An armed watchdog counts on.
+              - The driver of a node's watchdog fails each call. An armed watchdog keeps counting down.
               - The driver of a node's watchdog is slow.
           count:
             type: integer

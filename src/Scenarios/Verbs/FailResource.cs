@@ -65,8 +65,8 @@ public sealed record FailResource(
               - The action is slow.
               - The action cannot be killed, nor can any later action on that node until the fault ends.
               - A start or stop has its effect, but the agent exits with rc.
-              - The program of the resource reports a failure once. Its watch must allow reports.
-              - The node cannot start the agent, as without memory or without the file of a parameter.
+              - The resource's own program reports a failure once. The resource's 'watch' must allow reports.
+              - The node cannot launch the agent, as when memory or a file that a parameter refers to is missing.
           takes: {$ref: "#/definitions/span", description: "For slow: how long the action takes."}
           action:
             enum: [start, stop, monitor, promote, demote, migrate_to, migrate_from, reload, notify]
@@ -76,10 +76,10 @@ public sealed record FailResource(
               - The stop action.
               - The monitor action.
               - The promotion of an instance of a promotable clone.
-              - Its demotion.
+              - The demotion of such an instance.
               - The migration of the running resource to another node.
-              - Its arrival there.
-              - The taking up of changed parameters.
+              - The arrival of a migrating resource on its new node.
+              - The reload of changed parameters.
               - A notification of an instance of a clone.
           rc:
             type: integer
@@ -145,6 +145,10 @@ public sealed record FailResource(
     internal override bool? HasEffectOn(IFacts facts) =>
         IsAgentFault(How) ? !Nodes.Named.IsEmpty : Nodes.Named.Overlaps(facts.ActiveOn(Resource));
 
+    /// <summary>
+    /// Returns whether the fault has really happened. An agent fault waits for a matching action, which only the
+    /// simulator can observe. In all other cases the fault counts as having happened.
+    /// </summary>
     internal override bool HasTakenEffect(IFacts facts) =>
         !IsAgentFault(How) || facts is not IExactTruth truth || truth.HasAgentFaultTakenEffect(this);
 

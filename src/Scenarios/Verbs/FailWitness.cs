@@ -149,11 +149,11 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
     }
 
     private static ChaosKind CreateFaultKind(string name, string description, int weight, WitnessFaultKind how) => new(
-        name, description, weight, ChaosNeeds.Witness, IsSafe: true, verb =>
-            verb is FailWitness each && each.Fault.Kind == how,
+        name, description, weight, ChaosNeeds.Witness, IsSafe: true,
+        verb => verb is FailWitness each && each.Fault.Kind == how,
         draw =>
         {
-            // With several witnesses, hit one of them or all, which the empty name stands for.
+            // With several witnesses, hit one of them or all. The empty name stands for all.
             var target = GetWitnessNames(draw.Cluster) is [_, _, ..] names ? draw.OneOf<string>(["", .. names]) : "";
             var delay = how == WitnessFaultKind.Slow ? draw.UpTo(leastMs: 20, mostMs: 3_000) : null;
 

@@ -13,7 +13,8 @@ namespace Ocf.Scenarios;
 /// search can steer or enumerate them.
 /// </summary>
 /// <param name="Transitions">
-/// The transitions after which a fault may be injected. At the latest, one is injected when the cluster is calm.
+/// The moments of the protocol, such as a vote, after which a move (a fault or a repair) may be made. If none is made
+/// there, a move is made once the cluster is calm.
 /// </param>
 /// <param name="CalmTime">
 /// The time without a transition, a fault or a boot after which the cluster counts as calm.
@@ -39,8 +40,9 @@ internal sealed record FaultBudget(
         "fault-budget", VerbFamily.Course,
         $$$"""
         description: >-
-          A number of faults, whose kinds, nodes and moments the seed or a search chooses. Each comes at a transition of
-          the cluster, or when the cluster is calm. So do repairs, which are free. In the end everything is repaired.
+          A fixed number of faults, whose kinds, nodes and moments the seed or a search chooses. Faults and repairs come
+          at a transition of the cluster, or when the cluster is calm. Repairs do not count against the number. In the
+          end everything is repaired.
         type: object
         required: [faults, mix]
         additionalProperties: false

@@ -176,7 +176,7 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
         }
         else if (_hasTwoHistories && Members.Where(facts.Quorate) is { IsEmpty: false } quorate && quorate != Members)
         {
-            // Nodes with a history that was given up stay out until their disks are empty.
+            // The members without quorum hold the history that was given up. They can rejoin only with empty disks.
             RunVerb(new DiskFault(NodeSelector.Of(Members - quorate), DiskFaultKind.Replaced, SpanDistribution.Zero));
             _hasTwoHistories = false;
         }

@@ -43,6 +43,8 @@ internal sealed class WorkingCoreFinder(ITruth truth)
         foreach (var node in up)
             if (GetQuorumBasis(up.Where(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
                 return true;
+
+        // The core can be entitled to quorum where the larger sets above are not, such as by sharing a quorate view.
         return !Find().IsEmpty;
     }
 
@@ -61,8 +63,9 @@ internal sealed class WorkingCoreFinder(ITruth truth)
                 if (other != node && truth.AreInContact(node, other))
                     group += other;
             if (!IsClique(group) || GetQuorumBasis(group) == Claim.None) continue;
-            // Two different candidates make the core ambiguous, unless they are disjoint and a quorum rule must choose
-            // between them. One of them is then returned, so that a run in which neither side wins is reported.
+            // A second candidate normally makes the core ambiguous. The exception is two disjoint candidates in a
+            // cluster with quorum rules, because the rules must let one of them win. The candidate with the stronger
+            // basis then becomes the core, so that the checker reports a run in which neither side wins.
             var isSecondCandidate = !core.IsEmpty && core != group;
             if (isSecondCandidate && (ExpectedWinners is null || core.Overlaps(group))) return NodeSet.Empty;
             var hasStrongerReason = GetQuorumBasis(group) > GetQuorumBasis(core);
@@ -80,9 +83,9 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     }
 
     /// <summary>
-    /// Finds the degraded node outside the core, if any: one that is up, but neither healthy nor disconnected until
-    /// repaired. Returns false if there are several, or if that node has good links to a part of the core, because
-    /// several views could then be correct.
+    /// Returns whether the nodes outside the core leave no doubt about the correct view. That holds if none of them is
+    /// poorly connected to the core, or if exactly one is, and to every member of the core. In the second case,
+    /// <paramref name="degraded"/> receives that node.
     /// </summary>
     public bool TryFindDegraded(NodeSet core, out NodeSet degraded)
     {
@@ -113,8 +116,8 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     }
 
     /// <summary>
-    /// Returns whether no view has a majority although every link is either good or cut, and some majority is fully
-    /// connected. Several views may be correct in that case, but one of them must have a majority.
+    /// Returns whether a view with a majority should exist, but does not. Such a view should exist if the running nodes
+    /// are healthy, each link between them is either good or cut, and some clique has a majority.
     /// </summary>
     public bool LacksExpectedMajorityView()
     {
