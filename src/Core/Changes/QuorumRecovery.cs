@@ -77,12 +77,14 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
     {
         if (_request is not { } request) return;
         if (follower is not { IsIdleOrAwaitingRemoval: true, RunningFile.Cluster: var running }) return;
-        // Unless the request is a dry run, which names no lost nodes, wait until its file is parsed.
-        if (!request.Lost.IsEmpty && _parsedFile is null) return;
+        var isDryRun = request.Lost.IsEmpty;
+        var isAwaitingParsedFile = !isDryRun && _parsedFile is null;
+        if (isAwaitingParsedFile) return;
         _request = null;
         var plan = CreatePlanFor(context.Self);
-        // An empty refusal means that the recovery is possible. A dry run has no parsed file.
-        if (plan.Refusal == "" && _parsedFile is not null)
+        var isRecoveryPossible = plan.Refusal == "";
+        // The file is parsed unless the request is a dry run.
+        if (isRecoveryPossible && _parsedFile is not null)
         {
             if (request.Lost != plan.Lost)
                 plan = new RecoveryPlan($"the absent members are {FormatNames(plan.Lost)}; name exactly these");
@@ -143,7 +145,7 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
         if (new Votes(cluster.Nodes).SumOf(survivors) == 0)
             return new("no survivor has a vote: give this node 'votes: 1' in its cluster file, and restart it");
 
-        // The survivor of a pair is a quorum by itself, so no node loses its vote there.
+        // In a two-node cluster the survivor is a quorum by itself, so no node loses its vote.
         var voteless = PairRules.RecoveryKeepsVotes(cluster) ? NodeSet.Empty : cluster.MemberNodes - survivors;
         // The revision number skips ahead like the epoch, past revisions that the lost nodes may have committed.
         var revision = follower.NewestRevision + EpochGaps.Recovery / EpochGaps.EpochsPerChange;

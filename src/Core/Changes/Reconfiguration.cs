@@ -34,10 +34,16 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     private readonly PreflightCheckResponder _preflightResponder;
     private readonly LaggingNodeTracker _lagTracker;
     private readonly ConfigurationSplitHandover _handover;
+
+    // These track the stage (learner, voter or removed) of the other nodes and of this node.
     private readonly NodeStageTracker _stages;
     private readonly LocalStageTracker _localStage;
+
+    // These deal with removed nodes: their entries in the replicated state, and the delay of resource starts while such
+    // a node may still run resources.
     private readonly Tombstones _tombstones;
     private readonly ResourceStartHold _startHold;
+
     private readonly StrangerAdmission _unknownPeers;
     private readonly ChangeQueue _changeQueue;
     private readonly ProcedureDriver _procedureDriver;
@@ -163,6 +169,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
         _procedureDriver.Step(input);
         _procedureRequests.Step(input, effects);
         _cancellationRequests.Step(input, effects);
+        // Tell the stage trackers which node the open procedure removes, before they handle the event.
         _stages.NodeBeingRemoved = _procedureDriver.NodeBeingRemoved;
         _localStage.IsBeingRemoved =
             _procedureDriver.NodeBeingRemoved == _context.Self && _context.PresentNodes.Count > 1;
@@ -244,9 +251,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
     }
 
     /// <summary>
-    /// Handles a change of the replicated state, or a message from a node outside the configuration, while no change or
-    /// procedure is pending. Returns true if the full <c>Advance</c> must run nevertheless, because the tombstones (the
-    /// entries of removed nodes) need the running file and it has not been read yet.
+    /// Advances only the stage trackers, the tombstones (the entries of removed nodes) and the start hold, which is
+    /// enough while no change or procedure is pending. Returns true if the tombstones need the running file and it has
+    /// not been read yet. The caller must then run the full <c>Advance</c>, which reads it.
     /// </summary>
     private bool AdvanceWhileIdleAndCheckNeedsFile(Instant now, Effects effects)
     {

@@ -42,7 +42,10 @@ internal sealed record ArbitratedTicket(
         }
     }
 
-    /// <summary>How long after a renewal an arbiter refuses the other sites, by its own clock.</summary>
+    /// <summary>
+    /// How long after a renewal an arbiter refuses the other sites, by its own clock: the lease and the time to stop
+    /// resources, extended by the margin for an arbiter's clock that runs fast.
+    /// </summary>
     public TimeSpan ReservationTime => new((Expire + AcquireAfter).Ticks * (100 + MaxDriftPercent) / 100);
 
     /// <summary>Whether an arbiter treats both definitions as the same ticket.</summary>

@@ -343,9 +343,9 @@ public sealed record PluginOptions(string Folder, IReadOnlyList<string> Licenses
 public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false)
 {
     /// <summary>
-    /// Whether a starting node waits for all others. A pair waits even if <see cref="WaitForAll"/> is false, because
-    /// the constructor cannot tell an omitted value from an explicit false. Only options that were created by
-    /// <see cref="Exactly"/> can turn a pair's wait off.
+    /// Whether a starting node waits for all others. With <c>two-node</c> it waits by default, even if
+    /// <see cref="WaitForAll"/> is false, because the constructor cannot tell an omitted value from an explicit false.
+    /// To turn that wait off, create the options with <see cref="Exactly"/>.
     /// </summary>
     public bool Waits => WaitForAll || (TwoNode && !StartsAlone);
 
@@ -390,7 +390,7 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
     /// <summary>
     /// Whether a closed port or a lost carrier shortens the wait for a peer. It is on by default, unless the token is
     /// longer than its default: operators raise the token precisely to outlast such outages
-    /// (a-link-that-is-down-for-half-a-token-stops-nothing).
+    /// (scenario `a-link-that-is-down-for-half-a-token-stops-nothing`).
     /// </summary>
     internal bool UsesFastDetection => FastDetection ?? (Token <= Default.Token);
 
@@ -399,7 +399,7 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
 
     /// <summary>
     /// How often a proposal and its answers are resent: every join interval, but at least eight times within the
-    /// consensus timeout (a-long-join-leaves-time-to-repeat-a-proposal).
+    /// consensus timeout (scenario `a-long-join-leaves-time-to-repeat-a-proposal`).
     /// </summary>
     public TimeSpan Repetition => new(Math.Min(Join.Ticks, Consensus.Ticks / 8));
 

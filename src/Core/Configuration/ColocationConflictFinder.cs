@@ -64,6 +64,7 @@ internal sealed class ColocationConflictFinder(
         return Find(separation, attribute, isCertain: true) ?? conflict;
     }
 
+    /// <summary>Searches the certain or the uncertain graph for a conflict. Each graph is built on first use.</summary>
     private ConstraintConflict? Find(ConstraintEdge separation, string attribute, bool isCertain)
     {
         var key = $"{isCertain} {attribute}";

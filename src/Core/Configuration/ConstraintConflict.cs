@@ -48,8 +48,8 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
         $"the colocation '{colocation.Id}'{(colocation.Score < 0 ? " at -INFINITY" : "")}";
 
     /// <summary>
-    /// Lists the causes of a contradiction for a message, leaving out the constraint's <paramref name="ownCause"/>
-    /// name.
+    /// Lists the causes of a contradiction for a message. It leaves out <paramref name="ownCause"/>, the constraint
+    /// that the message is about, and returns "itself" if no other cause remains.
     /// </summary>
     public static string FormatCauses(IEnumerable<string> causes, string ownCause)
     {

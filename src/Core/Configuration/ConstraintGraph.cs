@@ -43,6 +43,7 @@ internal sealed class ConstraintGraph
     {
         var sources = GetSourceRoots(first);
         var otherSources = GetSourceRoots(second);
+        // Prefer one of the two names, if it has a path to the other.
         if (sources.Contains(GetOrAddVertex(second).Root.Name)) return second;
         if (otherSources.Contains(GetOrAddVertex(first).Root.Name)) return first;
         // Iterate over the smaller set.
@@ -75,10 +76,18 @@ internal sealed class ConstraintGraph
         return nextSteps;
     }
 
-    /// <summary>Returns the roots of the components that have a path to the name.</summary>
-    private SortedSet<string> GetSourceRoots(string name) => GetOrAddVertex(name).Root.Sources ??=
-        new(FindShortestPathsTo(GetOrAddVertex(name)).Keys.Select(each => GetOrAddVertex(each).Root.Name),
-            StringComparer.Ordinal);
+    /// <summary>
+    /// Returns the roots of the components that have a path to the name. The result is cached in the name's own root.
+    /// </summary>
+    private SortedSet<string> GetSourceRoots(string name)
+    {
+        var vertex = GetOrAddVertex(name);
+        if (vertex.Root.Sources is { } cachedRoots) return cachedRoots;
+        var rootNames = FindShortestPathsTo(vertex).Keys.Select(each => GetOrAddVertex(each).Root.Name);
+        var sourceRoots = new SortedSet<string>(rootNames, StringComparer.Ordinal);
+        vertex.Root.Sources = sourceRoots;
+        return sourceRoots;
+    }
 
     /// <summary>Returns the vertex with that name, and adds it if it is new.</summary>
     private Vertex GetOrAddVertex(string name)
@@ -96,6 +105,8 @@ internal sealed class ConstraintGraph
     {
         var finished = new Stack<Vertex>();
         var seen = new bool[_vertices.Count];
+        // A vertex is pushed first to be visited. The visit pushes it again with IsFinished set, below its successors,
+        // so that this entry is popped once all of them are done.
         var pending = new Stack<(Vertex Vertex, bool IsFinished)>(_vertices.Values.Select(each => (each, false)));
         while (pending.TryPop(out var next))
         {

@@ -5,7 +5,10 @@ using Ocf.Resources;
 namespace Ocf.Configuration;
 
 /// <summary>A power switch or other fence device, with the nodes that it can fence.</summary>
-/// <param name="Delays">By node index: how long that node waits before it fences, so that one side wins a race.</param>
+/// <param name="Delays">
+/// By the index of the node that uses the device: how long that node waits before it fences, so that one side wins a
+/// race. <c>TargetDelays</c> is indexed by the node that is fenced instead.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FencingDevice(
     int Index,
@@ -110,8 +113,9 @@ public sealed record FencingDevice(
 
     /// <summary>
     /// Whether the resource really stops on a node that this device has fenced. Storage fencing does not stop an
-    /// address, which needs no storage. A reservation protects only the shared disk, so it does not stop a database
-    /// with its own copy of the data, unless the device lists that database.
+    /// Whether the resource really stops on a node that this device has fenced. Storage fencing does not stop an IP
+    /// address, which needs no storage. A SCSI reservation protects only the shared disk, so it does not stop a
+    /// database with its own copy of the data, unless the device lists that database.
     /// </summary>
     internal bool StopsResource(Resource resource)
     {

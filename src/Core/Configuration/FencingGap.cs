@@ -12,11 +12,13 @@ internal sealed record FencingGap(Resource Resource, FencingLevel Level)
     public static IEnumerable<FencingGap> FindAll(ClusterConfiguration cluster)
     {
         if (!cluster.Properties.FencingEnabled || cluster.AllNodes.Count < 2) return [];
+        // Only storage fencing can leave a gap. Switches are the devices of a level that really fence (no heuristics).
         var storageLevels = cluster.AllNodes.Select(cluster.LevelsOf).SelectMany(levels => levels)
             .Where(level => level.Switches.Any(device => device.Cuts == FencingScope.Storage))
             .DistinctBy(level => level.Id).ToList();
         if (storageLevels.Count == 0) return [];
-        // A resource that already runs on all its allowed nodes is not started elsewhere, but it may be promoted there.
+        // Only an IP address or a resource with data of its own survives the loss of shared storage. If it already runs
+        // on all its allowed nodes, it is not started elsewhere, and is affected only if it may be promoted there.
         return from resource in cluster.Resources
                where resource.IsAddress || resource.HasLocalData
                where resource.MaxActive < CountAllowedNodes(cluster, resource) || resource.IsPromotable

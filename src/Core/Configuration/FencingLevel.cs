@@ -16,14 +16,19 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     public string Id { get; } =
         Devices is [var only] ? only.Id : string.Join('+', Devices.Select(device => device.Id));
 
-    /// <summary>The widest fencing scope among the level's devices.</summary>
+    /// <summary>
+    /// The widest fencing scope among the level's devices. That is the minimum, because the enum lists the widest first.
+    /// </summary>
     public FencingScope Cuts { get; } =
         Devices is [var only] ? only.Cuts : SelectSwitches(Devices).Min(each => each.Cuts);
 
     /// <summary>The devices that actually fence: all but the <see cref="Heuristics"/>.</summary>
     internal IReadOnlyList<FencingDevice> Switches => SelectSwitches(Devices);
 
-    /// <summary>The level's heuristics, which must all succeed before a switch is used.</summary>
+    /// <summary>
+    /// The level's heuristics: checks that must all succeed before a switch is used. Empty if the level has no other
+    /// device, because its heuristics then count as its switches.
+    /// </summary>
     internal IEnumerable<FencingDevice> Heuristics =>
         Devices.Where(device => device.IsHeuristic && IsSharedBy(device));
 
@@ -31,8 +36,15 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     public TimeSpan Timeout => Devices.Max(device => device.Timeout);
 
     /// <summary>How long the heuristics, the fencing action and its confirmation may take together.</summary>
-    internal TimeSpan AttemptTimeout =>
-        Heuristics.Select(each => each.Timeout).DefaultIfEmpty().Max() + Timeout + Timeout;
+    internal TimeSpan AttemptTimeout
+    {
+        get
+        {
+            var heuristicsTimeout = Heuristics.Select(each => each.Timeout).DefaultIfEmpty().Max();
+            // The fencing action and its confirmation get one Timeout each.
+            return heuristicsTimeout + Timeout + Timeout;
+        }
+    }
 
     /// <summary>
     /// Returns the devices that each block one access path of the resource, such as one of two fabrics.

@@ -12,7 +12,7 @@ public static class FixedFacts
     private const string NameAttribute = "#uname";
     private const string KindAttribute = "#kind";
 
-    /// <summary>Whether the rule depends only on these attributes.</summary>
+    /// <summary>Whether these attributes alone decide the rule, that is, whether it uses no other condition.</summary>
     public static bool Decide(Rule rule) => rule.Conditions.All(condition => condition switch
     {
         NestedCondition nested => Decide(nested.Rule),
@@ -27,6 +27,7 @@ public static class FixedFacts
     /// </summary>
     internal static bool AppliesToNode(LocationConstraint location, NodeConfiguration node)
     {
+        // A location constraint has either one rule, or none and the name of a node.
         if (location.Rules is not [var rule]) return location.Node == node.Name;
         // The rule uses only these attributes, so the date that the context gets does not matter.
         return new RuleContext(0) { NodeAttributes = GetAttributes(node) }.IsSatisfied(rule);

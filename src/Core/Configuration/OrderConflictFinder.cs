@@ -6,7 +6,7 @@ namespace Ocf.Configuration;
 /// <summary>
 /// Finds the order constraints that are part of a cycle of actions. No action in a cycle can begin, so its resources
 /// neither stop nor fail over. A cycle through an optional order or a restart is uncertain: it blocks only when all its
-/// actions are due at once.
+/// actions are due at once. A cycle of mandatory orders alone is certain: it always blocks.
 /// </summary>
 /// <param name="groupsById">The resource groups, by their own ids and by those of their members.</param>
 internal sealed class OrderConflictFinder(
@@ -69,6 +69,10 @@ internal sealed class OrderConflictFinder(
             + $"wait for each other{condition}, and could not stop or fail over; remove or reverse one order");
     }
 
+    /// <summary>
+    /// Builds the graph of actions. If <paramref name="isCertain"/> is true, it has only the edges that always apply,
+    /// and so lacks optional orders and the stop before a restart.
+    /// </summary>
     private ConstraintGraph BuildGraph(bool isCertain)
     {
         var groupEdges = cluster.Groups.SelectMany(group => BuildEdges(group, isCertain));
@@ -99,11 +103,13 @@ internal sealed class OrderConflictFinder(
     /// </summary>
     private string GetVertexName(string action, string id, bool isEnd)
     {
+        // Unless the id names a whole group that has members, the action is that of the resource itself.
         if (!groupsById.TryGetValue(id, out var group) || group.Id != id || group.Members.Count == 0)
             return $"{action} {id}";
         // Members start and are promoted in their order, and stop and are demoted in reverse.
         var runsForward = action is "start" or "promote";
-        var member = runsForward == isEnd ? group.Members[^1] : group.Members[0];
+        var isLastListedMember = isEnd ? runsForward : !runsForward;
+        var member = isLastListedMember ? group.Members[^1] : group.Members[0];
         return $"{action} {member.Id}";
     }
 }

@@ -3,9 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Configuration;
 
 /// <summary>
-/// Gives one node of a pair a head start in the fencing race. After a split both nodes fence each other (paper 4.4.3).
-/// If the cluster file has no delay that decides the race, the first node gets the head start
-/// (a-pair-without-a-delay-does-not-switch-itself-off).
+/// Gives one node of a two-node cluster (a "pair") a head start in the fencing race. After a split each half has quorum
+/// (<c>PairRules.HalfHasQuorum</c>), and both nodes fence each other (paper 4.4.3). If the cluster file has no delay
+/// that decides the race, the node with the lower number gets the head start: its peer waits before fencing it
+/// (scenario `a-pair-without-a-delay-does-not-switch-itself-off`).
 /// </summary>
 internal static class PairHeadStart
 {
@@ -24,8 +25,9 @@ internal static class PairHeadStart
     }
 
     /// <summary>
-    /// Returns the shortest head start that decides a race. One node may notice the loss a token earlier than the
-    /// other, and the loser must read its poison pill before it writes one.
+    /// Returns the shortest head start that decides a race. It is the longest of three times: a third of each poison
+    /// pill's timeout, because the loser must read its pill before it writes one; the time that a switch needs; and two
+    /// tokens, because one node may notice the loss a token earlier than the other.
     /// </summary>
     public static TimeSpan GetMinimum(ClusterConfiguration cluster) =>
         cluster.Fencing.Where(device => device.IsPoisonPill).Select(pill => pill.Timeout / 3)
@@ -40,6 +42,7 @@ internal static class PairHeadStart
     {
         if (!PairRules.HalfHasQuorum(cluster) || cluster.Properties.PriorityFencingDelay > TimeSpan.Zero) return false;
         var devices = cluster.Fencing.Where(device => device.Targets.Overlaps(cluster.MemberNodes)).ToList();
+        // A random delay (DelayMax) can decide the race even if the fixed delays are equal.
         if (!devices.Exists(HasDelay) || devices.Exists(device => device.DelayMax > TimeSpan.Zero)) return false;
         var first = cluster.MemberNodes.Lowest;
         var second = (cluster.MemberNodes - first).Lowest;

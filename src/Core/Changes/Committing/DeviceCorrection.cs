@@ -36,6 +36,7 @@ internal static class DeviceCorrection
     {
         var next = file.Fencing.FirstOrDefault(each => each.Id == current.Id);
         if (next is null || next.IsWatchdog || current.IsWatchdog) return current;
+        // Cuts is the device's fencing scope: whether it cuts a node's power, network or storage.
         var isSameKind =
             (current.Cuts, current.IsHeuristic, current.IsKdump) == (next.Cuts, next.IsHeuristic, next.IsKdump);
         // Parameters meant for other targets could power off the wrong machine and report the peer as fenced.

@@ -51,8 +51,10 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
         // Below this protocol level commands are not passed on, so object if any command concerns a renamed group.
         if (context is not { Level: < FeatureLevel.Renames, Decisions: { } loggedCommands }) yield break;
         if (DecisionLog.ReadState(loggedCommands) is not { } state) yield break;
-        if (Array.Find(_groupSuccessors, each => Regrouping.InheritCommands(state, [each]) != state)
-            is { From: { } oldGroupId })
+        // InheritCommands changes the state only if some command concerns the old group.
+        var successorWithCommands =
+            Array.Find(_groupSuccessors, each => Regrouping.InheritCommands(state, [each]) != state);
+        if (successorWithCommands is { From: { } oldGroupId })
             yield return new Objection(
                 $"the commands about '{oldGroupId}' would end with this change; first upgrade all nodes",
                 CanBeForced: true);

@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Serves the <see cref="CancelProcedure"/> requests of this node's clients. It only marks the procedure as cancelled.
-/// The driver ends it, because only the driver knows whether a revision is about to enter the log.
+/// Serves the <see cref="CancelProcedure"/> requests of this node's clients. A procedure is a change of several steps,
+/// such as removing a node. This class only marks the procedure as cancelled, and waits for its end. The member that
+/// runs the steps (the driver) ends it, because only that member knows whether a revision is about to enter the log.
 /// </summary>
 internal sealed class CancellationRequestHandler(
     ChangeContext context, RevisionFollower follower, ProcedureDriver driver)
@@ -63,10 +64,12 @@ internal sealed class CancellationRequestHandler(
             return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has finished");
         if (!procedure.IsOpen)
             return CreateAnswer(ChangeOutcome.Committed, $"'{command}' is cancelled{GetFollowUpAdvice(call.Goal)}");
+        // CanCancel depends on the running file, so wait until that file is read and no revision is being applied.
         if (follower.RunningFile is null || !follower.IsIdleOrAwaitingRemoval) return null;
         if (!driver.CanCancel)
             return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has changed the configuration, and has to finish");
         if (call.Request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, $"'{command}' would be cancelled");
+        // Store the mark unless it is there already, or cannot be written yet. Then wait for the driver to act on it.
         if (!procedure.IsCancelled && !driver.IsStoring && context.IsStateCurrent)
             driver.Store(procedure with { IsCancelled = true }, effects);
         return null;
@@ -84,5 +87,6 @@ internal sealed class CancellationRequestHandler(
     private ChangeDecided CreateAnswer(ChangeOutcome outcome, string text) =>
         new(outcome, context.Revision, [new Objection(text)], RestartsFor: [], Reloadable: []);
 
+    /// <summary>An unanswered request, with the goal of the procedure that was open when it arrived.</summary>
     private sealed record Call(CancelProcedure Request, ProcedureGoal Goal, long TimerId);
 }

@@ -46,11 +46,12 @@ internal sealed class KeyRotationRound(
     {
         if (running.KeyFiles is not [var key, ..])
             return EndWithReason(RoundResult.Refused, "the cluster file names no key");
-        // The first key file holds the current key, and a second one holds the previous key. An empty Goal.NewKey means
-        // that the round generates the key.
+        // Keys are identified by the paths of their files. The first file holds the current key, and a second one the
+        // previous key. Goal.NewKey is empty unless the operator has supplied a key; the round then generates one.
         var isFirstStep = key == Goal.OldKey && key != Goal.NewKey;
         var hasBothKeys = running.KeyFiles.Count > 1;
-        var wantsAnotherKey = isFirstStep || (Goal.NewKey != "" && Goal.NewKey != key);
+        var isNewKeySupplied = Goal.NewKey != "";
+        var wantsAnotherKey = isFirstStep || (isNewKeySupplied && Goal.NewKey != key);
         if (hasBothKeys && wantsAnotherKey)
             return EndWithReason(
                 RoundResult.Refused, $"the rotation to {key} is unfinished; first run it again without --key");
@@ -69,7 +70,7 @@ internal sealed class KeyRotationRound(
         if (!checksRotationInProgress) Remarks.AddRange(FindUnreachedArbiterObjections(reports, isFirstStep));
         if (HasBlockingObjection) return resultOnObstacle;
         // A check goes on only to validate the first revision, which it can do only if the new key exists already.
-        var canValidateFirstRevision = isFirstStep && Goal.NewKey != "";
+        var canValidateFirstRevision = isFirstStep && isNewKeySupplied;
         if (IsCheck && !canValidateFirstRevision) return RoundResult.Acceptable;
         if (isFirstStep) return IntroduceNewKey(running, reports, effects);
         return hasBothKeys
@@ -130,6 +131,7 @@ internal sealed class KeyRotationRound(
         if (Dependencies.Tombstones.MustKeepOldKey)
             return EndWithReason(RoundResult.Again, "the old key is being kept for a removed node");
         if (RunOnAllNodes(KeyAction.Delete, Goal.OldKey, effects) is not { } deleted) return null;
+        // The rotation has succeeded even if a node can never delete the file. The operator is then asked to do it.
         if (DescribeFailures(deleted) is not { } failure) return RoundResult.Reached;
         return deleted.Any(each => each.IsTransient)
             ? EndWithReason(RoundResult.Again, failure)

@@ -4,8 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// A round of the procedure that adds a node. It commits a single revision, once the
-/// <see cref="LearnerConnectivityCheck"/> has succeeded.
+/// One attempt (a "round") at the procedure that adds a node, or only a check of that procedure. It submits a single
+/// revision with the new node, which is committed once the <see cref="LearnerConnectivityCheck"/> has succeeded. The
+/// result <c>Again</c> asks for another round later, and a null result means that this round is still waiting.
 /// </summary>
 internal sealed class NodeAdditionRound(ProcedureDependencies dependencies, Procedure procedure, bool isCheck)
     : ProcedureRound(dependencies, procedure, isCheck)
@@ -21,6 +22,7 @@ internal sealed class NodeAdditionRound(ProcedureDependencies dependencies, Proc
                 ? RoundResult.Acceptable
                 : EndWithReason(RoundResult.Again, $"{node.Name} is added but no member; see its log");
         }
+        // For an addition, Goal.OldKey is the key file that the new node was given.
         if (running.KeyFiles is [var key, ..] && key != Goal.OldKey)
             return EndWithReason(RoundResult.Refused, $"the key has been replaced since {node.Name} was invited");
         return EditAndSubmit(id => new EditInNode(id, running.Content, node, Goal.Zone), RoundResult.Refused, effects);

@@ -8,8 +8,8 @@ namespace Ocf.Changes;
 /// <summary>
 /// A round of the procedure that removes a node: drain the node, make it leave, and commit one revision without it. No
 /// command can start the node again once it has left. So the round first checks for anything that would block the
-/// change, cost the quorum or stop a service (a-refused-removal-stops-nothing), and checks again after the resources
-/// have moved (a-removal-is-given-up-if-a-resource-starts-nowhere-else).
+/// change, cost the quorum or stop a service (scenario `a-refused-removal-stops-nothing`), and checks again after the
+/// resources have moved (scenario `a-removal-is-given-up-if-a-resource-starts-nowhere-else`).
 /// </summary>
 /// <remarks>
 /// A round is either the preliminary check, which changes nothing, or one attempt at the next step. While the node is
@@ -57,8 +57,8 @@ internal sealed class NodeRemovalRound(
         if (isPresent && !IsCheck) return MakeNodeLeave(node, effects);
         _changeResult ??=
             EditAndSubmit(id => new EditOutNode(id, running.Content, Goal.Name), RoundResult.Blocked, effects);
-        // If the node is still present, this round is only a check. It goes on to check the leave, unless the change
-        // has an objection that cannot be forced.
+        // If the node is still present, this round is only a check, which goes on to check the leave. Blocked here
+        // means that the change has objections; the check goes on despite them if all of them can be forced.
         var isChangeValidated = _changeResult is RoundResult.Acceptable or RoundResult.Blocked;
         var shouldCheckLeave = isPresent && isChangeValidated && Remarks.TrueForAll(each => each.CanBeForced);
         return shouldCheckLeave ? CheckLeave(node, effects) : _changeResult;

@@ -126,7 +126,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     {
         Invariant.That(!IsStoring);
         // Below this protocol level the procedure is kept only in memory.
-        IsStoring = _context.Level >= FeatureLevel.Stages;
+        var isStoredInLog = _context.Level >= FeatureLevel.Stages;
+        IsStoring = isStoredInLog;
         var conditions = new List<StateCondition> { new(Procedure.Key, _entryRevision) };
 
         // An earlier round may have committed a revision of which this node has not learnt yet. So giving up is
@@ -135,7 +136,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         if (next.State == ProcedureState.Refused || isCancellation)
             conditions.Add(new(ConfigurationChanges.KeyOf(dependencies.Follower.NewestRevision + 1), Revision: 0));
         var command = new StateCommand(conditions, [EntryCodec.CreateWriteAction(Procedure.Key, next)]);
-        if (IsStoring) effects.Raise(_context.RestrictToCurrentView(command, this));
+        if (isStoredInLog) effects.Raise(_context.RestrictToCurrentView(command, this));
         else SetLatestProcedure(next);
     }
 
@@ -182,8 +183,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         _drivingSince ??= now;
         var isOverdue = now - _drivingSince.Value >= procedure.Timeout;
 
-        // Wait for the newest revision: an earlier round may have committed it, so the running file does not show the
-        // next step.
+        // Wait until this node runs the newest revision, because until then the running file does not show the next
+        // step. The exception is a removed node that has rejoined: the revision waits for a round to make it leave.
         if (!RunsNewestRevision && !IsNodeBeingRemovedPresent)
         {
             var reason = dependencies.Follower.LagReason ?? "a member has yet to apply a change";
@@ -191,7 +192,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
             return;
         }
 
-        // A cancellation that comes too late is ignored. Until the running file has been read, that cannot be decided.
+        // A cancellation counts only if no revision is committed yet (CanCancel); a later one is ignored. While the
+        // running file has not been read, it may be unknown which is the case, so do nothing.
         if (procedure.IsCancelled && (CanCancel || dependencies.Follower.RunningFile is null))
         {
             // A change that an earlier round has queued may yet be committed.
@@ -217,7 +219,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     /// <summary>
     /// Reports the node that is being removed as draining. This runs on every member, since any may be the coordinator.
     /// Unlike a leave, draining can be undone, for example when the node's peer dies
-    /// (the-last-node-of-a-pair-stays-despite-its-removal).
+    /// (scenario `the-last-node-of-a-pair-stays-despite-its-removal`).
     /// </summary>
     private void UpdateDrainingNodes(Effects effects)
     {

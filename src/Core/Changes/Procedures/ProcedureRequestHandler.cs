@@ -6,7 +6,7 @@ namespace Ocf.Changes;
 /// <summary>
 /// Serves the <see cref="RunProcedure"/> requests of this node's clients. A request waits for the running procedure and
 /// is checked only afterwards, because two removals that are each safe could together cost the quorum
-/// (two-removals-take-turns).
+/// (scenario `two-removals-take-turns`).
 /// </summary>
 /// <remarks>
 /// A procedure is a change of several steps, such as removing a node, and only one runs at a time. A call waits for its
@@ -121,7 +121,7 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         call.CheckRound.Advance(effects);
         if (call.CheckRound.Result is not { } end) return null;
         call.Remarks = call.CheckRound.Remarks;
-        // Again means that the check is repeated later, and Reached that the goal holds already.
+        // Again means that the check is repeated later. Reached means that there is nothing left to do.
         if (end == RoundResult.Again) return null;
         if (end == RoundResult.Reached) return CreateAnswer(ChangeOutcome.Unchanged, objections: []);
         if (end != RoundResult.Acceptable)
@@ -129,7 +129,8 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         if (request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, call.Remarks);
         driver.Store(procedure, effects);
         call.WasSubmitted = true;
-        // A procedure that is kept only in memory is stored at once, so the call follows it from now on.
+        // If no write to the log is in progress now, the procedure is kept only in memory and has begun already, so the
+        // call follows it. Otherwise the call begins to follow it when it appears in the log.
         call.IsFollowing = !driver.IsStoring;
         call.Remarks = [];
         return null;

@@ -6,7 +6,8 @@ namespace Ocf.Changes;
 
 /// <summary>
 /// Keeps the nodes that a file adds as learners until each has completed a round trip with every member. Otherwise a
-/// node behind a firewall would raise the quorum threshold and be fenced (a-learner-behind-a-firewall-changes-nothing).
+/// node behind a firewall would raise the quorum threshold and be fenced (scenario
+/// `a-learner-behind-a-firewall-changes-nothing`).
 /// </summary>
 internal sealed class LearnerConnectivityCheck(
     ChangeContext context, NodeStageTracker stages, ClusterConfiguration next)
@@ -16,11 +17,13 @@ internal sealed class LearnerConnectivityCheck(
     private readonly NodeSet _learners = next.AllNodes - context.Configuration.AllNodes;
     private readonly long _timerId = context.NextId();
 
-    // How many of the commands that write the learners' stage entries have completed.
+    // How many invitations are written. An invitation is an entry in the replicated state that makes a node a learner.
     private int _completedInvitations;
     private bool _isOverdue;
 
-    public bool IsFinished => _isOverdue || _learners.Where(node => !GetUnreachedMembers(node).IsEmpty).IsEmpty;
+    public bool IsFinished => _isOverdue || LearnersWithUnreachedMembers.IsEmpty;
+
+    private NodeSet LearnersWithUnreachedMembers => _learners.Where(node => !GetUnreachedMembers(node).IsEmpty);
 
     /// <param name="timeout">The timeout of the request. At least half of it is left for the commit.</param>
     public void Begin(TimeSpan timeout, Effects effects)
@@ -47,8 +50,8 @@ internal sealed class LearnerConnectivityCheck(
             canBeForced);
 
     /// <summary>
-    /// Returns the members that have had no round trip with the learner. Answers are ignored until this trial's entries
-    /// are written, because they belong to an earlier attempt.
+    /// Returns the members that have had no round trip with the learner. Until all invitations of this check are
+    /// written, the recorded round trips belong to an earlier attempt, and are ignored.
     /// </summary>
     private NodeSet GetUnreachedMembers(NodeId learner)
     {

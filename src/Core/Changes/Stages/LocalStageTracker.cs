@@ -7,9 +7,9 @@ using Ocf.Resources;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Tracks this node's own life-cycle stage. A removed node's cluster file still lists it, so as one of a pair it would
-/// fence its former peer and run the resources (a-removed-node-that-boots-again-stands-down). To prevent that, the node
-/// persists its removal and stands down at every start, until a member reports a later stage.
+/// Tracks this node's own life-cycle stage. A removed node's cluster file still lists it, so in a two-node cluster it
+/// would fence its former peer and run the resources (scenario `a-removed-node-that-boots-again-stands-down`). To
+/// prevent that, the node persists its removal and stands down at every start, until a member reports a later stage.
 /// </summary>
 /// <remarks>
 /// The stage is learner, voter or removed, and members announce it in a <see cref="StageReport"/>. Reports are ordered
@@ -128,10 +128,10 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
             return;
         }
 
-        // A sender that is not ahead of this node may have missed a revision that added this node again, so its report
-        // of a removal is normally ignored. But if this node's replicated state is up to date, such a revision would
-        // have been found above. This node is then ahead only because it has made revisions of its own, as the survivor
-        // of a pair, and the removal holds.
+        // Ignore a reported removal if the sender's revision is not ahead of this node's, because the sender may have
+        // missed a revision that added this node again. The exception is when this node's replicated state is up to
+        // date: wasAddedAgain would then have shown such a revision, so the removal holds. This node can still be
+        // ahead in that case, if it has made revisions of its own as the survivor of a two-node cluster.
         var maySenderBeBehind = report.Revision <= context.Revision || report.Revision < follower.NewestRevision;
         var isRemovalConfirmed = isComparableRemoval && context.IsStateCurrent;
         var isOutdatedRemoval = report.Stage == NodeStage.Removed && maySenderBeBehind && !isRemovalConfirmed;
@@ -159,7 +159,8 @@ internal sealed class LocalStageTracker(ChangeContext context, RevisionFollower 
     /// <summary>Reports the members with which this node has had a round trip.</summary>
     private void AnswerAsLearner(NodeId from, StageReport report, Effects effects)
     {
-        // Another position means another stage entry, for which the round trips are counted anew.
+        // Position is the log position of the entry that made this node a learner. If it has changed, the node was
+        // invited again, and the round trips are counted anew.
         var reachedBefore = _lastLearnerReport.Position == report.Position ? _lastLearnerReport.Members : NodeSet.Empty;
         // IsHeard means that the sender has received an earlier answer, which completes the round trip.
         var reached = report.IsHeard ? reachedBefore + from : reachedBefore;

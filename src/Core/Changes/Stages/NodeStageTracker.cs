@@ -177,9 +177,9 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     private Known? FindTrackedEntry(NodeId node) => _entries.GetValueOrDefault(StageEntry.KeyOf(node));
 
     /// <summary>
-    /// Whether the node is off and being removed. If such a node starts and asks for its stage, it is not answered that
-    /// it is a voter, because its return would delay the removal. Always false without quorum, because the members may
-    /// then need it.
+    /// Whether the node is off and being removed. If such a node starts and asks for its stage, it gets no answer,
+    /// because "voter" would bring it back and delay the removal. Always false without quorum, because the members may
+    /// then need the node's vote.
     /// </summary>
     private bool IsOffAndBeingRemoved(NodeId node) => context.IsQuorate && context.KnownOff.Contains(node)
         && (node == NodeBeingRemoved || FindTrackedEntry(node)?.Entry is { Stage: NodeStage.Removed, Awaits: > 0 });
@@ -204,6 +204,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         {
             if (!key.StartsWith(StageEntry.Prefix, StringComparison.Ordinal)) continue;
             _entries.Remove(key);
+            // Skip an entry that was deleted, is unreadable, or is stored under another node's key.
             if (EntryCodec.Read<StageEntry>(value) is not { } entry || entry.Key != key) continue;
             if (entry.Node.Id == context.Self)
             {
@@ -236,8 +237,8 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     }
 
     /// <summary>
-    /// Returns the revision that added the node, or zero if it is removed. The entry of an unsettled removal still
-    /// holds that revision.
+    /// Returns the revision that added the node, or zero if the node's removal is settled. <c>Revision</c> holds the
+    /// adding revision until the removal is settled, and the removing revision afterwards.
     /// </summary>
     private static ulong GetAddingRevision(StageEntry entry) =>
         entry is { Stage: NodeStage.Removed, Awaits: 0 } ? 0 : entry.Revision;
@@ -260,6 +261,7 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
     private void OnOutsiderMessage(Known tracked, Message message, Effects effects)
     {
         if (tracked.Entry.Stage == NodeStage.Removed && message is Heartbeat) SendStageReport(tracked, effects);
+        // A report with another position answers an earlier invitation of the learner, and does not count.
         if (message is not LearnerReport report || report.Position != tracked.Position) return;
         var isFirstAnswer = tracked.ReachedMembers is null;
         tracked.ReachedMembers = report.Members | (tracked.ReachedMembers ?? NodeSet.Empty);
@@ -284,8 +286,8 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         new(stage, name, context.Cluster?.Id ?? 0, context.Revision, position, isHeard);
 
     /// <summary>
-    /// Rewrites an entry to reflect whether its revision was committed. The write is conditional on no newer revision,
-    /// because one that is still on its way into the log must not be counted as failed.
+    /// Rewrites an entry to reflect whether its revision was committed. The write takes effect only if no newer
+    /// revision exists by then, so that a revision that is still on its way into the log is not counted as failed.
     /// </summary>
     private void SettleEntry(Known tracked, Effects effects)
     {

@@ -10,8 +10,9 @@ namespace Ocf.Changes;
 /// <summary>
 /// Holds back resource starts and promotions in two cases, both detected from the replicated state. First, a removed
 /// node that missed its removal may still run the resources. It is never fenced, because its machine may have been
-/// reused (RemovedSurvivorTests). Second, a node that started with an outdated cluster file has not yet applied the
-/// revision that the stored commands refer to (a-restart-with-an-outdated-file-keeps-a-regrouped-ban).
+/// reused (see <c>RemovedSurvivorTests</c>). Second, a node that started with an outdated cluster file has not yet
+/// applied the revision that the stored operator commands refer to (scenario
+/// `a-restart-with-an-outdated-file-keeps-a-regrouped-ban`).
 /// </summary>
 /// <remarks>
 /// A removed node counts as "active" from a heartbeat that shows it serving, until it reports that it has stopped its
@@ -85,7 +86,10 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
         _isHeld = isHeld;
     }
 
-    /// <summary>Whether the node runs the stored revision, or knows it and can get no further with it alone.</summary>
+    /// <summary>
+    /// Whether the node runs the stored revision, or else has received it and has either failed to apply it or waits
+    /// for a removed node to be off.
+    /// </summary>
     private bool HasFinishedWithStoredRevision() =>
         context.Revision >= _storedRevision
             || (follower.NewestRevision >= _storedRevision && follower.IsIdleOrAwaitingRemoval);
@@ -103,6 +107,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
             // The value is null for a deleted entry, and NumberOf is zero for a key that is not that of a revision.
             if (entry.Value is not null)
                 _storedRevision = Math.Max(_storedRevision, ConfigurationChanges.NumberOf(entry.Key));
+            // Only a stage entry (a node's state as learner, voter or removed) can open or close a tombstone.
             if (!entry.Key.StartsWith(StageEntry.Prefix, StringComparison.Ordinal)) continue;
             var hasOpenTombstone = stages.Tombstones.Any(each => each.Entry.Tombstone == TombstoneState.Open);
             _listenDeadline = hasOpenTombstone ? now + context.Configuration.Timing.Token : default;

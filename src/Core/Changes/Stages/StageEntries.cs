@@ -8,9 +8,10 @@ using Ocf.Kernel;
 namespace Ocf.Changes;
 
 /// <summary>
-/// The stage of a node in the replicated state. The entry is written before the revision that adds or removes the node,
-/// and counts only while the node is not in the configuration. The commit of the revision is therefore the single
-/// deciding step.
+/// A node's stage (learner, voter or removed), as stored in the replicated state. The entry is written before the
+/// revision that adds or removes the node, and counts only while the node is not in the configuration. The commit of
+/// the revision is therefore the single deciding step. Afterwards the entry is "settled": rewritten to show whether
+/// that revision was committed. The entry of a removed node is called its tombstone.
 /// </summary>
 /// <param name="Awaits">
 /// The revision that is to add or remove the node; zero once <see cref="NodeStageTracker"/> has settled the entry.
@@ -20,7 +21,8 @@ namespace Ocf.Changes;
 /// <param name="Revision">For a settled entry: the revision that added or removed the node.</param>
 /// <param name="KeyFile">For a removed node: the file of the last cluster key that it had.</param>
 /// <param name="RetiredKey">
-/// The content of that key, kept from its rotation until the tombstone is no longer open.
+/// The content of that key. It is stored when a rotation replaces the key, so that members can still talk to the
+/// removed node, and is dropped once <c>Tombstone</c> is no longer <c>Open</c>.
 /// </param>
 [Wire, Since(FeatureLevel.Stages)]
 internal sealed partial record StageEntry(

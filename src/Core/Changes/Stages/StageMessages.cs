@@ -4,12 +4,16 @@ using Ocf.Kernel;
 
 namespace Ocf.Changes;
 
-/// <summary>A member reports the receiver's stage. The higher revision wins, and then the higher position.</summary>
+/// <summary>
+/// A member reports the receiver's stage: learner, voter or removed. The stage comes from the receiver's
+/// <c>StageEntry</c> in the replicated state. Of two reports, the one with the higher revision is newer, and then the
+/// one with the higher position.
+/// </summary>
 /// <param name="Name">The name of the node that the report is about.</param>
 /// <param name="Cluster">The sender's cluster id; zero if it knows none.</param>
 /// <param name="Revision">The revision that the sender runs.</param>
 /// <param name="Position">The log position of the stage entry; zero for a voter.</param>
-/// <param name="IsHeard">To a learner: the sender has received its answer to this entry.</param>
+/// <param name="IsHeard">To a learner: the sender has received its <c>LearnerReport</c> for this position.</param>
 /// <param name="RemovedBy">The revision that has removed the receiver; zero if that is not known.</param>
 /// <param name="Generation">The sender's generation. Revisions of different generations cannot be compared.</param>
 [Wire(40, 40), Since(FeatureLevel.Stages)]
@@ -26,7 +30,10 @@ internal sealed partial record StageReport(
     internal override int PeerLevel => FeatureLevel.Stages;
 }
 
-/// <summary>A learner has had a round trip with these members, since the entry at that position.</summary>
+/// <summary>
+/// A learner's answer to a <c>StageReport</c>: the members with which it has had a round trip. The position is copied
+/// from the report, so that answers to an earlier invitation can be told apart.
+/// </summary>
 [Wire(40, 41), Since(FeatureLevel.Stages)]
 internal sealed partial record LearnerReport(ulong Position, NodeSet Members) : Message
 {
@@ -57,7 +64,9 @@ internal sealed partial record RemovedNodeActive(NodeId Node, bool IsActive) : M
 internal sealed partial record AddedAgain(ulong Revision) : Message;
 
 /// <summary>Asks which number a new node is to get.</summary>
-/// <param name="AtLeast">Lower numbers may have belonged to nodes whose removal has left no tombstone.</param>
+/// <param name="AtLeast">
+/// The lowest number to use. Lower ones may have belonged to removed nodes of which the replicated state has no entry.
+/// </param>
 [Wire(40, 47), Since(FeatureLevel.Tombstones)]
 internal sealed partial record GetNodeNumber([Max(NodeSet.Capacity)] int AtLeast) : ClientRequest
 {

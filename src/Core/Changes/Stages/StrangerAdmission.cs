@@ -8,9 +8,9 @@ namespace Ocf.Changes;
 
 /// <summary>
 /// Lets a node without quorum fetch a revision from a "stranger": a node that was added while it was away, and so is
-/// not in its configuration (a-node-that-missed-the-return-of-another-joins-it). The sender has the cluster key, but so
-/// has a removed node, which may have made revisions of its own. So a node with a tombstone must show that it was added
-/// again.
+/// not in its configuration (scenario `a-node-that-missed-the-return-of-another-joins-it`). Having the cluster key is
+/// not enough to be trusted, because a removed node has the key too, and may have made revisions of its own. So a node
+/// whose removal is recorded in the replicated state (its "tombstone") must show that it was added again.
 /// </summary>
 internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker stages, RemovalGuard removalGuard)
 {
@@ -66,7 +66,9 @@ internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker 
     /// </summary>
     private bool IsNewMember(OutsiderHeard received) => (received.Message, stages.FindEntry(received.Node)) switch
     {
+        // A removed node counts if a revision after the one that removed it has added it again.
         (AddedAgain added, { Stage: NodeStage.Removed } tombstone) => added.Revision > tombstone.Revision,
+        // A node without an entry, or a learner that was never removed, counts if its heartbeat matches this cluster.
         (Heartbeat heartbeat, null or { Stage: NodeStage.Learner, WasRemoved: false }) =>
             heartbeat.Level >= FeatureLevel.Strangers && context.Cluster is { } cluster
             && heartbeat.History?.Cluster == cluster.Id

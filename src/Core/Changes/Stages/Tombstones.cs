@@ -126,11 +126,13 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
             var isSettledAndUnwiped =
                 entry is { Stage: NodeStage.Removed, Awaits: 0, Tombstone: not TombstoneState.Wiped };
             if (!isSettledAndUnwiped && !LacksRetiredKey(entry)) continue;
+            // A node that runs nothing needs no further messages, so its tombstone no longer keeps the retired key.
             var updated = isSettledAndUnwiped && stoodDown.Contains(entry.Node.Id)
                 ? entry with { Tombstone = TombstoneState.Acknowledged, RetiredKey = default }
                 : entry;
             if (LacksRetiredKey(updated))
                 updated = updated with { RetiredKey = GetOrStartReadingRetiredKey(entry.KeyFile, effects) };
+            // The tombstone of a node that an earlier release removed names no key file, so assume the current one.
             if (entry.KeyFile == "" && follower.RunningFile?.KeyFiles is [var key, ..])
                 updated = updated with { KeyFile = key };
             if (updated == entry) continue;
