@@ -44,9 +44,9 @@ internal static class DlmRecovery
     }
 
     /// <summary>
-    /// Whether the locks of a node's incarnation may be recovered; false for zero, which names no incarnation. That
-    /// needs a fact that the incarnation is off. A later incarnation alone proves nothing, because the kernel and its
-    /// locks outlive a restart of the daemon.
+    /// Whether the locks of a node's incarnation may be recovered. Recovery needs an "off fact": a record that the
+    /// incarnation is known off. A later incarnation alone proves nothing, because the kernel and its locks outlive a
+    /// restart of the daemon. Returns false for incarnation zero, which stands for none.
     /// </summary>
     private static bool MayRecoverLocks(ulong? nodeIndex, ulong incarnation, FencingState state)
     {

@@ -5,8 +5,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The coordinator's state for fencing one node. An attempt consists of successive tries, which rotate through the
-/// fencing levels and the executing members.
+/// The coordinator's state for fencing one node. An attempt consists of successive tries. Each try uses one fencing
+/// level (a set of devices that fence the target together) and one executor (the member that operates the devices).
+/// The tries rotate through the levels and the executors.
 /// </summary>
 internal sealed class FenceAttempt(NodeId target, ulong id)
 {
@@ -29,19 +30,22 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     public Instant StartedAt { get; set; }
 
     /// <summary>
-    /// Why the target is fenced. Saved when the try starts, because the target is known off, and its fencing no longer
-    /// requested, before the try ends.
+    /// Why the target is fenced. The reason is saved when the try starts, because the request for fencing is withdrawn
+    /// as soon as the target is known off, which happens before the try ends.
     /// </summary>
     public string Reason { get; set; } = "";
 
     public bool IsExecuting { get; set; }
 
     /// <summary>
-    /// Whether the current try ends whichever incarnation of the target is running. False for a watchdog, which spares
-    /// a member, and for kdump, which only listens (a-restarted-node-joins-while-kdump-waits-for-it). Also false for a
-    /// storage fence: an incarnation that only loses its storage must be a member for the confirmation to cover it, or
-    /// each following incarnation is fenced again (a-node-that-cannot-stop-a-resource-keeps-no-storage).
+    /// Whether the current try switches the target's power off, and so ends whichever incarnation is running.
     /// </summary>
+    /// <remarks>
+    /// False for a watchdog, which spares a member. False for kdump, which only listens
+    /// (scenario <c>a-restarted-node-joins-while-kdump-waits-for-it</c>). False for a storage fence, so that a
+    /// restarted target may join: the confirmation covers the new incarnation only if it is a member, and otherwise
+    /// each new incarnation would be fenced again (scenario <c>a-node-that-cannot-stop-a-resource-keeps-no-storage</c>).
+    /// </remarks>
     public bool CutsPower { get; set; }
 
     /// <summary>Whether the target was prevented from joining during the current try.</summary>
@@ -51,8 +55,8 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     public ushort DelayRandom { get; init; }
 
     /// <summary>
-    /// Derives a pseudo-random number from the clock and the node number, because Core has no random source. These
-    /// differ between two racing nodes, and the finalizer of SplitMix64 spreads any difference over all bits.
+    /// Derives a pseudo-random number from the clock and the node number, because Core has no random source. Both
+    /// inputs differ between two racing nodes, and the finalizer of SplitMix64 spreads any difference over all bits.
     /// </summary>
     public static ushort DeriveRandom(Instant now, NodeId self)
     {
@@ -66,8 +70,9 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     }
 
     /// <summary>
-    /// Returns the amount by which the next level's delay exceeds the longest delay of the levels before it. A fence
-    /// race may be decided at a later level, for example after kdump (a-delay-on-the-second-level-decides-the-race).
+    /// Returns how long to wait before the next try: the amount by which that try's level has a longer delay than all
+    /// levels before it. Delays decide which of two nodes fences the other first. That race may be decided at a later
+    /// level, for example after kdump (scenario <c>a-delay-on-the-second-level-decides-the-race</c>).
     /// </summary>
     public TimeSpan GetNextTryDelay(IReadOnlyList<FencingLevel> levels, NodeId self)
     {
@@ -97,14 +102,15 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
         var position = 0;
         if (levelCount != 0)
         {
-            // The executor changes with each round of the levels. Unless there are doubters, it also changes with each
-            // level.
+            // The executor changes with each round of the levels. If no candidate has failed a check, the executor
+            // also changes with each level.
             var round = TryIndex / levelCount;
             var offset = candidates.Overlaps(doubters) ? 0 : TryIndex % levelCount;
             position = (round + offset) % candidates.Count;
         }
 
-        // Return the candidate at that position. Doubters come last, and the coordinator is first within its group.
+        // Return the candidate at that position. Members with a failed check come last, and the coordinator is first
+        // within its group.
         foreach (var preferenceGroup in (ReadOnlySpan<NodeSet>)[candidates - doubters, candidates & doubters])
         {
             if (preferenceGroup.Contains(coordinator))

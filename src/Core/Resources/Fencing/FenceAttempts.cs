@@ -102,8 +102,9 @@ internal sealed class FenceAttempts(
     /// <summary>
     /// Reports the nodes that must not join because their power is being cut. A request to a device cannot be
     /// cancelled, so a node that joined meanwhile would get resources and then lose them with its power
-    /// (a-node-is-not-taken-in-while-its-power-switch-is-at-work). Only the current coordinator keeps a node out,
-    /// because a successor would consider that node lost and fence it (a-former-coordinator-keeps-no-node-out).
+    /// (scenario <c>a-node-is-not-taken-in-while-its-power-switch-is-at-work</c>). Only the current coordinator bars a
+    /// node. If a former coordinator did, its successor would consider the barred node lost and fence it
+    /// (scenario <c>a-former-coordinator-keeps-no-node-out</c>).
     /// </summary>
     public void ReportBarred(Effects effects)
     {
@@ -168,8 +169,8 @@ internal sealed class FenceAttempts(
 
     /// <summary>
     /// Starts the next try when its timer fires, unless the fence command has expired. The operator's node resends a
-    /// command once per token until it times out. So one that has not arrived for a while is dropped instead of
-    /// retried. Otherwise it could power off a healthy node days later, when the device is repaired.
+    /// command once per token, until the command times out. So a command that is no longer being resent is dropped.
+    /// Otherwise a retry could power off a healthy node days later, when the device is repaired.
     /// </summary>
     public void OnTryDue(Instant now, FenceDue due, Effects effects)
     {
@@ -208,9 +209,9 @@ internal sealed class FenceAttempts(
 
     /// <summary>
     /// Cancels a try whose request waited for a slow disk for longer than a heartbeat, and was therefore not sent. The
-    /// decision to fence may be outdated by now: the same disk also held back this node's membership messages, and a
-    /// view that includes the target may only have been waiting for those. Such a view gets one token to form before
-    /// the need to fence is evaluated again.
+    /// decision to fence may be outdated by now. The slow disk also held back this node's membership messages, and the
+    /// target may be missing from the view only for that reason. So the members get one token to form a new view
+    /// before the need to fence is evaluated again.
     /// </summary>
     public void OnRequestHeldTooLong(FenceExecute request, Effects effects)
     {
@@ -262,6 +263,8 @@ internal sealed class FenceAttempts(
             Members = fencedMembers,
         };
         effects.Raise(LastReported);
+
+        // Membership and quorum need only the standings of the configured nodes.
         if (!haveStandingsChanged) return;
         var members = configuration.MemberNodes;
         if (PairRules.FencedNodeKeepsQuorum(configuration)) effects.Raise(new PeersFenced(standings.Fenced & members));
@@ -341,6 +344,7 @@ internal sealed class FenceAttempts(
             return;
         }
 
+        // An impaired node waits before it fences a lost node, because the fault may be its own.
         if (FindCommand(attempt.Target) is null && !view.Contains(attempt.Target))
         {
             var wait = ImpairedDelay.GetOrStartDelay(now, attempt.Target);
@@ -417,7 +421,7 @@ internal sealed class FenceAttempts(
 
         attempt.Id = AllocateId();
         // A node that was kept out gets time to join before the next try, even if that try belongs to a new attempt
-        // (a-kept-out-node-has-its-time-to-join-also-after-another-view).
+        // (scenario `a-kept-out-node-has-its-time-to-join-also-after-another-view`).
         if (attempt.WasTargetKeptOut) _joinDeadlines[attempt.Target.Index] = now + configuration.Timing.Patience;
         var pause =
             GetBackoff(attempt.TryNumber) + attempt.GetNextTryDelay(configuration.LevelsOf(attempt.Target), state.Self);

@@ -8,10 +8,10 @@ namespace Ocf.Resources;
 /// it is off. An agent may also request the fencing of this node itself.
 /// </summary>
 /// <remarks>
-/// A command must name the incarnation that it is meant for (<c>Life</c>), so that a repeated command spares a later
-/// one. A client first sends none, and the answer tells it the newest. A manual confirmation (<c>IsOff</c>) is recorded
-/// at once. A command to fence is resent to the coordinator once per token, until its target is off or the client's
-/// timeout (<c>Patience</c>) expires.
+/// A command takes two requests. The first names no incarnation (<c>Life</c> is null), and only returns the target's
+/// newest incarnation. The second names that incarnation, so that a repeated command spares a later one.
+/// A manual confirmation (<c>IsOff</c>) is recorded at once. A command to fence is resent to the coordinator once per
+/// token, until its target is off or the client's timeout (<c>Patience</c>) expires.
 /// </remarks>
 internal sealed class FenceCommands(FencingState state, ClusterConfiguration configuration)
 {
@@ -59,7 +59,7 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
         {
             state.RecordFact(new OffFact(target, incarnation, OffReason.Fenced), effects);
             effects.Answer(request.Call, new NodeFenced(FenceOutcome.Confirmed, Why: ""));
-            // The id only tells history entries apart, so each confirmed incarnation gets one of its own.
+            // A history entry needs a unique id other than zero, so derive one from the confirmed incarnation.
             return new FenceEntry(
                 target, state.Self, state.Self, Device: "", Attempt: 0, FenceOutcome.Confirmed, TimeSpan.Zero,
                 $"{request.Operator} says that it is off", $"confirmed by {request.Operator}", Id: incarnation + 1);
@@ -162,14 +162,14 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
         if (target == state.Self) return "this is the node itself: run the command on another one";
         if (state.View is not { } view) return "this node has just started; try again in a moment";
 
-        // A manual confirmation needs no quorum: that an incarnation has ended is true in any partition, and it gives
-        // no votes.
+        // A manual confirmation needs no quorum. The fact that an incarnation has ended is true in any partition, and
+        // recording that fact gives this node no votes.
         var isConfirmationOnMember = request.IsOff && configuration.MemberNodes.Contains(state.Self);
         if (!state.IsQuorate && !isConfirmationOnMember)
             return $"this node is in no partition with quorum; switch {request.Node} off, and run on a member: "
                 + $"ocf fence confirm {request.Node}";
-        // A node runs at the oldest protocol level until its first quorum. While it is alone, no other node has to
-        // understand the command.
+        // A node runs at the oldest protocol level until its first quorum. It may still accept a confirmation while it
+        // is alone in its view, because no other node has to understand the command.
         var isLocal = request.IsOff && view.Nodes == NodeSet.Of(state.Self);
         if (view.Level < FeatureLevel.FenceCommands && !isLocal)
             return "a member runs an older release, which lacks this command";

@@ -25,8 +25,12 @@ internal sealed record FenceResult(
 /// <para>
 /// A failure of any device ends the try, and a missing reply makes its result unknown. A watchdog cannot be called.
 /// Instead this class waits until the target has certainly reset itself, and then acts as if the device had replied.
-/// A poison pill is written first, and followed by the same wait. A "path" is the storage or network connection that a
-/// switch cuts if it leaves the power on. <c>Life</c> is the number of the incarnation to fence.
+/// A poison pill is written first, and followed by the same wait. <c>Life</c> is the number of the incarnation to
+/// fence.
+/// </para>
+/// <para>
+/// Some switches leave the power on, and cut a "path": a storage or network connection. If a level has several such
+/// switches, a retry first sends each a status query (the "precheck"), and then cuts only the paths that are open.
 /// </para>
 /// </remarks>
 internal sealed class FenceExecution(
@@ -35,8 +39,8 @@ internal sealed class FenceExecution(
     // A node has at most a few dozen peers, so more concurrent calls than this would mean a faulty coordinator.
     private const int MaxCalls = NodeSet.Capacity * FencingLevel.MaxDevices;
 
-    // The number of steps to wait for a watchdog. It has one extra, because the first step may have begun before all
-    // members were in the view.
+    // The wait for a watchdog is counted in timer periods, called steps. One extra step is added, because the first
+    // step may have begun before all members were in the view.
     private const int FullWaitSteps = WatchdogTimes.Steps + 1;
 
     private const string WatchdogStoppedReason =
@@ -100,6 +104,7 @@ internal sealed class FenceExecution(
             case PowerOutcome.Off when call.IsPrecheck && !reply.IsBareExitCode:
                 call.ActiveTry.PendingSwitches.Remove(call.Device);
                 return OnDeviceReportedOff(now, call.ActiveTry, state.View, effects);
+            // The precheck was answered, but did not prove that the path is cut.
             case not PowerOutcome.Unknown when call.IsPrecheck:
                 return OnPathStillOpen(now, call, state, effects);
             // Verify this device now, without waiting for the others.
@@ -111,7 +116,8 @@ internal sealed class FenceExecution(
                 _pendingCalls.Add(_lastCallId, call);
                 effects.Ask(call.ActiveTry.CreatePowerCall(_lastCallId, call.Device, PowerAction.Status));
                 return null;
-            // A stateless device has no state to query, so its reply is final and it needs no verification.
+            // The ordinary success, of an off request or of its verification. A stateless device has no state to
+            // query, so its reply is final and needs no verification.
             case PowerOutcome.Off:
                 if (reply.IsStateless) call.ActiveTry.PendingSwitches.Remove(call.Device);
                 if (call.ActiveTry.Action == PowerAction.Off && call.Device.Reboots && !reply.ForbidsOn)
@@ -132,7 +138,7 @@ internal sealed class FenceExecution(
     /// </summary>
     public FenceResult? OnCallHeldTooLong(Instant now, PowerCall call)
     {
-        // Another device of the level was held back as well.
+        // The call is gone if the try was already aborted, as when another device of the level was held back too.
         if (!_pendingCalls.Remove(call.Id, out var held)) return null;
         Invariant.That(held.ActiveTry.Action == PowerAction.Off); // Only off requests have a deadline.
         return AbortTry(
@@ -142,8 +148,8 @@ internal sealed class FenceExecution(
     /// <summary>
     /// Starts the wait for the reset after a poison pill was written, provided that the target has registered on this
     /// disk. A node that reads another disk would never find the pill
-    /// (a-pill-on-a-disk-that-is-not-shared-confirms-nothing). The registration of an earlier incarnation is no proof,
-    /// because a copy of the disk contains it too.
+    /// (scenario <c>a-pill-on-a-disk-that-is-not-shared-confirms-nothing</c>). The registration of an earlier
+    /// incarnation is no proof, because a copy of the disk contains it too.
     /// </summary>
     private FenceResult? OnPillWritten(Instant now, Call call, PowerReply reply, Effects effects)
     {
@@ -155,9 +161,9 @@ internal sealed class FenceExecution(
                 "the node has not registered on this disk, so it may read another one; "
                 + "if you know that it is off, run 'ocf fence confirm'");
 
-        // A later incarnation has registered than the pill names. If a node may start alone, that incarnation may be
-        // running resources, so write a pill for it too. In other clusters it has no quorum without this node
-        // (a-pill-reaches-a-peer-that-has-started-alone).
+        // The incarnation on the disk may be later than the one that the pill names. If a node may start alone, that
+        // later incarnation may be running resources, so write a pill for it too. In other clusters it has no quorum
+        // without this node (scenario `a-pill-reaches-a-peer-that-has-started-alone`).
         if (PairRules.MayStartAlone(configuration) && reply.Reader > Math.Max(request.Life, call.PillIncarnation))
         {
             _lastCallId++;
@@ -358,10 +364,10 @@ internal sealed class FenceExecution(
         public bool HasSingleDevice => Level?.Devices.Count == 1;
 
         /// <summary>
-        /// Whether each device is verified right after its own reply. Power supplies are verified only after all have
-        /// replied, because they must be seen off at the same time. But a node that keeps its power stops its resources
-        /// and unfences itself. It may reopen one path before a slower device has replied, and a late verification
-        /// would then fail.
+        /// Whether each switch is verified right after its own reply, which applies to several switches that all leave
+        /// the power on. The target then keeps running, stops its resources and unfences itself. It may reopen one
+        /// path before a slower switch has replied, and a late verification would fail. Power supplies, in contrast,
+        /// are verified only after all have replied, because they must be seen off at the same time.
         /// </summary>
         public bool VerifiesDevicesSeparately =>
             Level?.Switches is { Count: > 1 } switches && switches.All(each => each.LeavesPower);
@@ -369,14 +375,14 @@ internal sealed class FenceExecution(
         /// <summary>
         /// Whether this retry fences only the paths that are still open, because an earlier try may have partly
         /// succeeded. Otherwise requests would pile up at a busy device, and hit the node after its return
-        /// (a-busy-fence-device-does-not-make-its-partner-fence-again).
+        /// (scenario <c>a-busy-fence-device-does-not-make-its-partner-fence-again</c>).
         /// </summary>
         public bool SkipsPathsAlreadyCut => VerifiesDevicesSeparately && Request.Attempt > 1;
 
         /// <summary>The current phase: <c>Off</c> while fencing, and <c>Status</c> while verifying.</summary>
         public PowerAction Action { get; set; }
 
-        /// <summary>The view in which the wait for a watchdog is being counted.</summary>
+        /// <summary>The view of the request, or a later view in which the wait for a watchdog is counted.</summary>
         public ViewId View { get; set; } = request.View;
 
         /// <summary>The heuristics of the level; empty once all have succeeded.</summary>

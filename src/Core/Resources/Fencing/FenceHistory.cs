@@ -19,12 +19,13 @@ public static class FenceHistory
     {
         var events = stack.Of<IEvents>();
         var backlog = stack.Of<IFencing>().Backlog;
-        // This runs for every status request, so fetch older events only when needed to detect duplicates of backlog
-        // entries.
+        // This runs for every status request, so fetch few events if possible. With a backlog, fetch all events,
+        // because any of them may show that a backlog entry is already committed.
         var committed = events.LastEventsOf(Topics.Fencing, backlog.Any() ? Topics.MaxEvents : Shown);
         var uncommittedLines =
             from entry in backlog
             select FenceHistoryWriter.CreateEvent(entry, stack.Context.Configuration) into historyEvent
+            // The Publisher of a history event holds the id of the attempt.
             where !committed.Any(each => each.Publisher == historyEvent.Id)
             select historyEvent.Text;
         Invariant.That(committed.Count <= Topics.MaxEvents);
@@ -39,8 +40,9 @@ public static class FenceHistory
     internal static FenceLine[] ParseLine(string line)
     {
         // FenceHistoryWriter writes the line as eight NAME=value fields, followed by two with quoted texts. Names
-        // contain no spaces, and texts contain no quotes. The fields are, in this order:
-        // at target outcome by device attempt ms coordinator text="..." why="..."
+        // contain no spaces, and texts contain no quotes. The fields and their indexes in `values` are:
+        // 0 at, 1 target, 2 outcome, 3 by, 4 device, 5 attempt, 6 ms, 7 coordinator, 8 the empty rest of "text=".
+        // Splitting at the quotes gives five parts, of which parts[1] is the text and parts[3] is the reason.
         const int partCount = 5, fieldsBeforeFirstQuote = 9;
         var parts = line.Split('"');
         string[] values = [.. parts[0].Split(' ').Select(field => field[(field.IndexOf('=') + 1)..])];

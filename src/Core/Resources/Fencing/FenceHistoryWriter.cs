@@ -8,7 +8,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Turns the result of a fencing attempt into an event of the fencing history, which is a topic (paper 4.4.3).
+/// Turns the result of a fencing attempt into an event of the fencing history (paper 4.4.3). The history is a topic,
+/// which is a list of events in the replicated state.
 /// </summary>
 internal static class FenceHistoryWriter
 {
@@ -18,9 +19,17 @@ internal static class FenceHistoryWriter
     public static void SendToBacklog(FenceEntry entry, View view, NodeId self, Effects effects)
     {
         Invariant.That(view.Contains(self));
-        // Protocol level 1 cannot carry the id, so clear it: all members must later submit identical entries.
-        if (view.Level < FeatureLevel.ReplicatedState) effects.Send(view.Nodes, new FenceReport(entry with { Id = 0 }));
-        else effects.Send(view.Remotes.Contains(self) ? view.Coordinator : self, new FenceReport(entry));
+        if (view.Level < FeatureLevel.ReplicatedState)
+        {
+            // Protocol level 1 has no replicated state, so every member keeps the entry and submits it later. That
+            // level cannot carry the id, so clear the id here too: all members must submit identical entries.
+            effects.Send(view.Nodes, new FenceReport(entry with { Id = 0 }));
+            return;
+        }
+
+        // A member adds the entry itself. A remote node leaves that to the coordinator.
+        var submitter = view.Remotes.Contains(self) ? view.Coordinator : self;
+        effects.Send(submitter, new FenceReport(entry));
     }
 
     /// <summary>Returns the history event for an entry. <see cref="FenceHistory"/> parses its text.</summary>

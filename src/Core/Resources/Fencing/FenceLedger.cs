@@ -4,15 +4,16 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Records which incarnations of which nodes have ended. A node counts as off as long as no member has agreed to a view
-/// with a newer incarnation of it. Membership persists the newest incarnation, and each quorate view passes it on to
+/// Records which incarnations of which nodes have ended. Each <see cref="OffFact"/> names a node and its last ended
+/// incarnation (<c>Life</c>). The node counts as off until a view knows of a newer incarnation of it
+/// (<c>View.LastLifeOf</c>). Members persist the newest incarnation of each node, and each quorate view passes it on to
 /// the next. So a node that was powered on again and did work is never mistaken for off, even if every node has crashed
 /// in between.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FenceLedger(NodeSet configured)
 {
-    // The newest fact about each node, by node index. Its Life is the last incarnation that is known to have ended.
+    // The newest fact about each node, by node index.
     private OffFact?[] _facts = new OffFact?[configured.IndexLimit];
     private OffFact[]? _cachedFacts;
 
@@ -39,7 +40,7 @@ public sealed class FenceLedger(NodeSet configured)
 
     /// <summary>
     /// Restores a persisted fact, even about a removed node
-    /// (a-site-gives-up-a-revoked-ticket-after-a-node-was-added-again).
+    /// (scenario <c>a-site-gives-up-a-revoked-ticket-after-a-node-was-added-again</c>).
     /// </summary>
     internal void Restore(OffFact fact)
     {
@@ -81,9 +82,12 @@ public sealed class FenceLedger(NodeSet configured)
     {
         var offNodes = NodeSet.Empty;
         foreach (var fact in _facts)
-            if (fact is { } known && matchesReason(known.Reason) && !view.Contains(known.Node)
-                && IsOver(known.Node, view))
-                offNodes += known.Node;
+        {
+            if (fact is not { } known || !matchesReason(known.Reason)) continue;
+            var isOff = !view.Contains(known.Node) && IsOver(known.Node, view);
+            if (isOff) offNodes += known.Node;
+        }
+
         return offNodes & configured;
     }
 }

@@ -11,18 +11,20 @@ namespace Ocf.Resources;
 /// </summary>
 /// <param name="Unaware">
 /// Members whose current incarnation is confirmed fenced. They report as if they still had their storage, so their
-/// reports are ignored. Each restarts when it is notified (the-old-copy-on-a-fenced-node-does-not-stop-its-successor).
+/// reports are ignored. Each restarts when it is notified
+/// (scenario <c>the-old-copy-on-a-fenced-node-does-not-stop-its-successor</c>).
 /// </param>
 /// <param name="Suspected">
-/// Members that are assumed to be fenced. Normally a later incarnation queries its devices, and reports
-/// <see cref="ResourceStatus.MayBeFenced"/> if they do not answer. At a protocol level without that field, the youngest
-/// member that was ever fenced is suspected instead.
+/// Members that are assumed to be fenced; empty except at an old protocol level. At the current level, a restarted node
+/// queries its devices itself, and reports <see cref="ResourceStatus.MayBeFenced"/> if they do not answer. An old level
+/// lacks that field. There, of all members that were ever fenced, the one that joined last is suspected.
 /// </param>
 internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected)
 {
     public static FencedMembers FromFacts(View view, IReadOnlyList<OffFact> facts, ClusterConfiguration cluster)
     {
         var unaware = NodeSet.Empty;
+        // Empty, or the one fenced member that joined last.
         var youngest = NodeSet.Empty;
         for (var i = 0; i < facts.Count; i++)
         {

@@ -14,9 +14,9 @@ namespace Ocf.Resources;
 /// nodes are off) and smaller helpers.
 /// </summary>
 /// <remarks>
-/// The attempt against a target first waits for the delay that decides a race between two halves, and then executes. It
-/// is either confirmed, or backs off and executes again. Each execution, by one member with one level of devices, is
-/// called a try.
+/// The attempt against a target first waits for its configured delay, which decides who wins if two partitions fence
+/// each other. Then it runs a "try": one member operates one level, a set of devices that fence the target together.
+/// If the try is not confirmed, the attempt backs off and runs another.
 /// <para>
 /// An off fact (<c>OffFact</c>) says that an incarnation of a node has ended, and members exchange their facts in
 /// notices (<c>OffNotice</c>). In all messages, <c>Life</c> is an incarnation number. A node is unsteady while it has
@@ -71,8 +71,8 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     private readonly FenceExecution _execution;
     private readonly FenceCommands _commands;
 
-    // In a pair, a node that is fenced without losing power keeps its quorum. So this check holds back requests,
-    // results and manual confirmations until the devices have shown that this node is not fenced itself.
+    // In a pair (a two-node cluster), a node that is fenced without losing power keeps its quorum. So this check holds
+    // back requests, results and manual confirmations until the devices have shown that this node is not fenced itself.
     private readonly OwnFencingCheck _ownFencingCheck;
 
     // The entries that have yet to be committed to the fence history.
@@ -317,6 +317,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
 
     private void OnStorageChanged(in Input input, StorageChanged storage)
     {
+        // CutBy lists the devices that have fenced this node from its storage.
         if (storage.CutBy is [var device, ..]) _ownFencingCheck.FencedBy = device.Id;
         _admission.Handle(input);
     }
@@ -376,8 +377,9 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     {
         _state.OnQuorumDecided(decided, effects);
         _state.Detachments.OnQuorumDecided(decided.View, effects);
-        // Do not wait for the watchdog of a detached node: its resources keep running, so its absence does not show
-        // that it was reset. Leave it out here, so that no count reaches a member that has yet to learn of the detach.
+        // Do not count the absence of a detached node: its resources keep running, so its absence does not show that
+        // its watchdog has reset it. Excluding the node here also keeps its count from being sent to a member that has
+        // yet to learn of the detach.
         var offOrDetached = _state.KnownOff | _state.Detachments.Detached.Nodes;
         _absences.OnView(decided.View, offOrDetached, effects);
         if (_state.IsQuorate) _absences.OnQuorate(_state.HasAllNotices, effects);
@@ -387,7 +389,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
     /// <summary>
     /// Resends all facts of this view to peers that have become reachable again. The link retransmits a message until
     /// it is acknowledged, but drops it while the peer is out of contact. No new view need follow such a gap,
-    /// especially for a remote node (a-remote-node-that-reaches-a-member-late-gets-its-resource).
+    /// especially for a remote node (scenario <c>a-remote-node-that-reaches-a-member-late-gets-its-resource</c>).
     /// </summary>
     private void OnContactsChanged(ContactsChanged contacts, Effects effects)
     {
@@ -527,28 +529,32 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
 
     /// <summary>
     /// Handles a device's reply. If the reply ends the check that this node is not fenced itself, the check returns
-    /// the item that it held (a coordinator's request, the result of a try, or an operator's command) and an objection.
-    /// With a null objection the item proceeds; otherwise it fails with that text. Any other reply belongs to a try.
+    /// the item that it held, and an objection. With a null objection the item proceeds; otherwise it fails with that
+    /// text.
     /// </summary>
     private void OnPowerReply(Instant now, PowerReply reply, Effects effects)
     {
         switch (_ownFencingCheck.OnReply(reply))
         {
+            // A coordinator's request was held, as a tuple of the sender and the request.
             case (ValueTuple<NodeId, FenceExecute>(var from, var request), var objection):
                 if (objection is null) OnFenceExecute(now, from, request, effects);
                 else effects.Send(from, new FenceExecuted(request.Id, FenceOutcome.Failed, Life: 0, objection));
                 break;
+            // The confirmed result of a try was held.
             case (FenceResult result, var objection):
                 ReportResult(
                     now, objection is null ? result : result with { Outcome = FenceOutcome.Failed, Text = objection },
                     effects);
                 break;
+            // An operator's manual confirmation was held.
             case (FenceNode request, { } objection):
                 effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, objection));
                 break;
             case (FenceNode request, null):
                 ExecuteFenceCommand(now, request, effects);
                 break;
+            // Nothing was released, so the reply may belong to a try that this node is executing.
             default:
                 ReportOrHoldResult(now, _execution.OnReply(now, reply, _state, effects), effects);
                 break;

@@ -13,8 +13,8 @@ namespace Ocf.Resources;
 public sealed record FenceWanted(NodeSet Targets, string Reason) : Event
 {
     /// <summary>
-    /// The delay before the first try. It gives a head start to targets that run more important resources than the
-    /// members.
+    /// The delay before the first try. If the targets run more important resources than the members, this delay gives
+    /// the targets a head start to fence the members first.
     /// </summary>
     internal TimeSpan Delay { get; init; }
 
@@ -34,6 +34,9 @@ public sealed record NodeDeparted(NodeId Node) : Event;
 /// for every view even if nothing changed: the state of an older view may be out of date, so the resource manager
 /// accepts only the state for its own view.
 /// </summary>
+/// <param name="View">The view for which this state holds.</param>
+/// <param name="KnownOff">The nodes outside the view that are known off.</param>
+/// <param name="Pending">The nodes that this node, as coordinator, is trying to fence.</param>
 public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pending) : Event
 {
     /// <summary>The number of fencings within an hour that makes a node <see cref="Unsteady"/>.</summary>
@@ -49,8 +52,8 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
     internal NodeSet Ended { get; init; }
 
     /// <summary>
-    /// The state of the nodes outside the view. It is derived from the public properties, because a plug-in may replace
-    /// those.
+    /// The state of the nodes outside the view. It is computed from the public properties each time, because a plug-in
+    /// may replace their values.
     /// </summary>
     internal Standings Standings => new(View, KnownOff, Fenced & KnownOff, Ended);
 
@@ -96,7 +99,9 @@ public enum OffReason
 public readonly partial record struct OffFact(NodeId Node, ulong Life, OffReason Reason);
 
 /// <summary>One fencing attempt, as stored in the history.</summary>
-/// <param name="Device">The id of the <see cref="FencingLevel"/>; "" if no device can fence the target.</param>
+/// <param name="Device">
+/// The id of the <see cref="FencingLevel"/>, the set of devices that was used; "" if no device can fence the target.
+/// </param>
 /// <param name="Took">The time from the request to the reply, on the coordinator's clock.</param>
 /// <param name="Why">Why the target was to be fenced; empty if the coordinator gave no reason.</param>
 /// <param name="At">When the last device answered, in milliseconds since 1970; zero if none did.</param>
@@ -129,7 +134,9 @@ public sealed partial record FenceEntry(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FenceBegun(NodeId Target, NodeId Executor, string Device, int Attempt) : Event;
 
-/// <summary>Raised on the node that enters the attempt into the history; at level 1 on every member.</summary>
+/// <summary>
+/// Raised on the node that enters the attempt into the history. At protocol level 1, that is every member.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FenceEnded(FenceEntry Entry) : Event;
 
@@ -143,6 +150,7 @@ public sealed record DeviceDoubted(int Device, NodeSet By, NodeId Checker) : Top
 {
     internal override string TopicName => Topics.Nodes;
 
+    // Only the member that ran the check publishes the event on the topic, so that it appears once.
     internal override Announcement? ToAnnouncement(ComponentContext node) => Checker != node.Self
         ? null
         : Announcement.CreateForPart(

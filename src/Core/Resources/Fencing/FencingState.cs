@@ -101,8 +101,8 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
         Invariant.That(View is null || next.AllNodes.Contains(View.Nodes));
         var wasPair = PairRules.MayPeerHaveRunAlone(configuration);
         configuration = next;
-        // If the cluster becomes a pair, delete the records that a pair would never have stored, so it cannot start
-        // from them.
+        // A pair stores fewer facts than a larger cluster. If the cluster becomes a pair, delete the records that a
+        // pair would not have stored, so that a restart does not rely on them.
         foreach (var (node, _, _) in OffFacts)
             if (!wasPair && !MayPersistFactAbout(node))
                 effects.Delete(new RecordRange(OffRecord.Wire.Tag, node.Index, node.Index));
@@ -149,10 +149,10 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Handles a peer whose configuration differs. One node of a pair may start with a record that its peer is off,
-    /// although the peer has taken over since. Because of the different configuration the peer is not in the first
-    /// view, and this node would start its resources a second time. So a peer that reports that it is serving no longer
-    /// counts as off (a-survivor-that-hears-its-peer-serve-does-not-start-alone).
+    /// Handles a peer whose configuration differs, and which is therefore kept out of the view. Suppose that n1 of a
+    /// pair starts with a stored fact that n2 is off, although n2 has taken over since. Because n2 is not in the first
+    /// view, n1 would start the resources a second time. So if n2 reports that it has quorum (<c>IsServing</c>), n1
+    /// forgets the fact (scenario <c>a-survivor-that-hears-its-peer-serve-does-not-start-alone</c>).
     /// </summary>
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
@@ -232,13 +232,15 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
         }
 
         // In a pair, ignore a peer with which this incarnation has shared no view. The notice then comes from a view
-        // that this node missed, so this node cannot tell that its log is behind. If it learned from the notice that
-        // the peer has left, it would commit alone on that old log (a-quick-rolling-restart-of-a-pair-forks-no-commit).
+        // that this node missed, so this node cannot tell that its log is behind. If this node learned from the notice
+        // that the peer has left, it would commit alone on its old log
+        // (scenario `a-quick-rolling-restart-of-a-pair-forks-no-commit`).
         if (PairRules.MayPeerHaveRunAlone(configuration) && !_nodesSeenInViews.Contains(from)) return false;
         var unawareBefore = FencedMembers.Unaware;
         MergeNotice(notice, effects);
-        // An "unaware" member has been fenced from its storage and does not know it yet. It restarts when it gets a
-        // notice, and all plans wait for that. A notice of an older view may not have reached it, so pass the facts on.
+        // An "unaware" member has been fenced from its storage and does not know it yet. That member restarts when it
+        // gets a notice, and planning waits for the restart. A notice of an older view may not have reached that
+        // member, so pass the facts on.
         var isFromOlderView = notice.View != View.Id;
         if (isFromOlderView && FencedMembers.Unaware != unawareBefore) SendNotice(effects);
         Detachments.OnNotice(from, effects);
@@ -271,7 +273,7 @@ internal sealed class FencingState(NodeId self, ClusterConfiguration configurati
     public void OnPeerLeft(PeerLeft left, Effects effects)
     {
         Invariant.That(left.Node != self);
-        Invariant.That(left.Life > 0); // Zero would fit every node outside the view.
+        Invariant.That(left.Life > 0); // IncarnationOf returns zero for every node outside the view.
         if (View?.IncarnationOf(left.Node) == left.Life)
             RecordFact(new OffFact(left.Node, left.Life, OffReason.Left), effects);
     }

@@ -6,9 +6,10 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Delays fencing by an impaired node: one with no carrier, a slow processor or bad links. It waits longer than any
-/// healthy node before it fences a lost peer, because the fault is probably its own
-/// (an-idle-node-without-a-carrier-does-not-fence-its-peer). The wait is bounded, so a sole survivor still recovers.
+/// Delays fencing by an impaired node: one with no network carrier, a slow processor or bad links. When two nodes lose
+/// contact, each tries to fence the other first (the "fence race"). An impaired node waits longer than any healthy
+/// node, because the fault is probably its own (scenario <c>an-idle-node-without-a-carrier-does-not-fence-its-peer</c>).
+/// The wait is bounded, so a sole survivor still recovers.
 /// </summary>
 internal sealed class ImpairedFencingDelay(FencingState state)
 {
@@ -33,16 +34,19 @@ internal sealed class ImpairedFencingDelay(FencingState state)
     public NodeSet AudibleTargets { get; set; }
 
     /// <summary>
-    /// Returns the length of the wait. It first offsets the longest head start that the configuration gives any node,
-    /// and then gives the peer the same lead. It is equal on all nodes, so the configured delays still decide between
+    /// Returns the length of the wait. It is equal on all nodes, so the configured delays still decide the race between
     /// two impaired nodes.
     /// </summary>
     public static TimeSpan GetDuration(ClusterConfiguration cluster)
     {
+        // First cancel out the longest head start that the configuration could give this node.
         var headStart =
             LivenessKinds.AllowsActingWithoutMajority(cluster) ? GetLongestHeadStart(cluster) : TimeSpan.Zero;
+
+        // Then give the peer a head start that is as long, and at least long enough to decide a race.
         var lead = TimeSpan.FromTicks(Math.Max(headStart.Ticks, PairHeadStart.GetMinimum(cluster).Ticks));
-        return headStart + lead + cluster.Timing.Patience;
+        var timeToRegainContact = cluster.Timing.Patience;
+        return headStart + lead + timeToRegainContact;
     }
 
     /// <summary>Reports the pending fencings that are being deferred.</summary>
@@ -97,19 +101,19 @@ internal sealed class ImpairedFencingDelay(FencingState state)
     }
 
     /// <summary>
-    /// Whether the peer may still win the fence race. If only one partition can have quorum, a peer that no member
-    /// receives from has already lost. But its silence proves nothing while this node has no carrier, or has only just
-    /// regained it.
+    /// Whether the peer may still win the fence race. If only one partition can have quorum, a peer from which no
+    /// member receives messages has already lost. But the peer's silence proves nothing while this node has no carrier,
+    /// or has only just regained it.
     /// </summary>
     private bool MayWinFenceRace(NodeId peer) =>
         LivenessKinds.AllowsActingWithoutMajority(state.Configuration) || AudibleTargets.Contains(peer)
         || _lastImpairment == Impairment.NoCarrier;
 
     /// <summary>
-    /// Whether this node is impaired, or was recently. Evidence of bad links or a slow processor is intermittent, so it
-    /// counts for the length of one more wait. A lost carrier counts after its return only until the nodes have had
-    /// time to meet, so that this node wins against one that still has none
-    /// (a-node-whose-carrier-is-back-wins-against-one-without).
+    /// Whether this node is impaired, or was recently. Evidence of bad links or a slow processor is intermittent, so
+    /// those impairments linger for <see cref="GetDuration"/> after they end. A lost carrier lingers only until the
+    /// nodes have had time to regain contact. That lets this node win against a peer that still has no carrier
+    /// (scenario <c>a-node-whose-carrier-is-back-wins-against-one-without</c>).
     /// </summary>
     private bool IsImpaired(Instant now)
     {

@@ -8,14 +8,16 @@ namespace Ocf.Resources;
 /// Decides whether this node may get resources, and exchanges that state with the other members. A member votes at
 /// once, but gets resources only when it can be fenced (paper 4.4.3): its watchdog is armed, it has registered on its
 /// poison-pill disk, and a quorum has stored its report. Losing a node before then would require an operator
-/// (a-node-that-no-pill-can-reach-gets-no-resource). A node also gets no resources while a device may be about to cut
-/// its storage or its power (a-node-gets-no-resource-while-a-request-to-fence-it-is-open).
+/// (scenario <c>a-node-that-no-pill-can-reach-gets-no-resource</c>). A node also gets no resources while a device may
+/// be about to cut its storage or its power
+/// (scenario <c>a-node-gets-no-resource-while-a-request-to-fence-it-is-open</c>).
 /// </summary>
 /// <remarks>
 /// A node with a watchdog is admitted in three steps. First its watchdog becomes ready, and it sends an
-/// <see cref="AdmissionReport"/> with <c>IsArmed</c>. Then each peer stores which watchdog the node has armed, and
-/// answers with <see cref="AdmissionStored"/>. Once a quorum has answered, the node raises
-/// <see cref="AdmissionChanged"/> (its "verdict") for its own components, and reports the stage <c>Admitted</c>.
+/// <see cref="AdmissionReport"/> with <c>IsArmed</c>, which asks for acknowledgements. Then each peer stores which
+/// watchdog the node has armed, and answers with <see cref="AdmissionStored"/>. Once a quorum has answered, the node
+/// raises <see cref="AdmissionChanged"/> (its "verdict") for its own components. It then sends a report with the stage
+/// <c>Admitted</c>, and without <c>IsArmed</c>.
 /// <para>
 /// The replicated state cannot hold these reports: its log may need a fencing before it can get a leader.
 /// </para>
@@ -29,11 +31,12 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     // The latest report of each peer. A report may arrive before its view is installed.
     private readonly List<(NodeId From, AdmissionReport Report)> _peerReports = [];
 
-    // This node's last report to its peers, and its last verdict to the other components.
+    // This node's last report to its peers, and its last verdict to the other components. Both start as "admitted",
+    // because that is what the receivers assume until they hear otherwise.
     private AdmissionReport _ownReport = new(ViewId.None, NodeStage.Admitted, IsArmed: false, NodeSet.Empty);
     private AdmissionChanged _lastVerdict = AdmissionChanged.Admitted;
 
-    // The last report on whether this node can fence itself. While there is none, admission does not depend on that.
+    // Whether this node's watchdog is ready. Null until that is first known; admission does not depend on it till then.
     private SelfFencingChanged? _selfFencing;
 
     // The members that have stored this node's report in this view.
@@ -80,9 +83,9 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     }
 
     /// <summary>
-    /// Reports the members with an open fence request. A request also counts as open between two attempts, because the
-    /// failed one may have cut the storage of a member that has not noticed yet
-    /// (a-member-that-a-hanging-device-has-cut-off-is-reported).
+    /// Returns a finding for each member with an open fence request. A request to fence storage also counts as open
+    /// between two tries, because the failed try may have cut the storage of a member that has not noticed yet
+    /// (scenario <c>a-member-that-a-hanging-device-has-cut-off-is-reported</c>).
     /// </summary>
     /// <param name="pending">The nodes that this one wants fenced.</param>
     public IEnumerable<Finding> GetFindings(NodeSet pending)
@@ -122,8 +125,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     /// <summary>Re-evaluates this node's admission and reports changes. Called after each step.</summary>
     public void Update(Effects effects)
     {
-        // Raise the verdict even before the first view. This node's first resource report must already show that it is
-        // not admitted, or the coordinator would stop a resource elsewhere in order to move it here.
+        // Raise the verdict even before the first view. The coordinator must learn from this node's first resource
+        // status that the node is not admitted. Otherwise it would stop a resource elsewhere to move it here.
         if (state.View is not { } view)
         {
             ReportVerdict(effects);
@@ -215,9 +218,11 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     {
         if (MembersBeingCut.Contains(state.Self)) return new(IsAdmitted: false, "a request to fence it is still open");
         if (_selfFencing is null || (_isStoredByQuorum && _selfFencing.IsReady)) return AdmissionChanged.Admitted;
-        // An empty obstacle means that admission is imminent, and makes planning wait. After the timeout, name an
-        // obstacle so that planning goes on without this node.
-        var obstacle = _selfFencing.Obstacle == "" && _isOverdue ? "it cannot be fenced yet" : _selfFencing.Obstacle;
+
+        // This node is not admitted yet. If the obstacle is empty, planning expects admission soon and waits for it.
+        // After the timeout, name an obstacle so that planning goes on without this node.
+        var isPlanningWaiting = _selfFencing.Obstacle == "";
+        var obstacle = isPlanningWaiting && _isOverdue ? "it cannot be fenced yet" : _selfFencing.Obstacle;
         return new(IsAdmitted: false, obstacle);
     }
 }
@@ -226,7 +231,9 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
 /// A node's admission state, sent to the view whenever it changes. A member that has sent none counts as admitted.
 /// </summary>
 /// <param name="Stage">The sender's stage: voter, or admitted to run resources.</param>
-/// <param name="IsArmed">The sender can fence itself, and is waiting for a quorum to store that.</param>
+/// <param name="IsArmed">
+/// Asks for an acknowledgement: the sender's watchdog is armed, and a quorum has yet to store that.
+/// </param>
 /// <param name="Cutting">The members whose storage or power the sender has asked a device to cut.</param>
 [Wire(5, 13), Since(FeatureLevel.Admission)]
 internal sealed partial record AdmissionReport(ViewId View, NodeStage Stage, bool IsArmed, NodeSet Cutting) : Message

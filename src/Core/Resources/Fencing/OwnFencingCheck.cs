@@ -6,14 +6,14 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Prevents a fenced node of a pair from taking over. A node that is fenced without losing power also keeps its quorum,
-/// while its peer commits alone. So before a node treats its peer as fenced, it asks such devices whether it is fenced
-/// itself. Each node checks after it has fenced the other, so at most one finds itself unfenced. It also checks
-/// beforehand, to avoid fencing a working peer.
+/// Prevents a fenced node of a pair (a two-node cluster) from taking over. If n1 is fenced only from its storage or
+/// network, n1 keeps running and keeps its quorum, while n2 commits changes alone. So before n1 treats n2 as fenced, n1
+/// asks the storage and network devices whether n1 is fenced itself. Each node checks after it has fenced the other,
+/// so at most one finds itself unfenced. Each also checks beforehand, to avoid fencing a working peer.
 /// </summary>
 /// <remarks>
-/// A device that does not answer does not block the fencing, because a further level and <c>fence confirm</c> exist for
-/// that case.
+/// A device that does not answer does not block the fencing. Otherwise neither a fallback device nor
+/// <c>fence confirm</c> would work, although both exist for a failed device.
 /// </remarks>
 internal sealed class OwnFencingCheck(NodeId self)
 {
@@ -27,13 +27,17 @@ internal sealed class OwnFencingCheck(NodeId self)
     // Call ids count down, so that they differ from those of FenceExecution, which count up in the same component.
     private long _lastCallId = long.MaxValue;
 
-    /// <summary>The device that has fenced this incarnation. Unfencing counts only for the next one.</summary>
+    /// <summary>
+    /// The id of the device that has fenced this incarnation, or null. It stays set after unfencing, because only the
+    /// next incarnation counts as unfenced.
+    /// </summary>
     public string? FencedBy { get; set; }
 
     public bool IsFull => _pendingCalls.Count >= MaxPendingCalls;
 
     /// <summary>
-    /// Holds a fence request, or its confirmation, until the devices have reported this node's own state.
+    /// Holds an item until the devices have reported this node's own state. The item is a fence request, the result of
+    /// a fencing, or a manual confirmation. This class does not inspect it, and <see cref="OnReply"/> returns it.
     /// </summary>
     /// <returns>False if there is nothing to ask.</returns>
     public bool TryHold(object heldItem, NodeId target, ClusterConfiguration cluster, Effects effects)

@@ -5,9 +5,11 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Delays the takeover by a node of a pair that has started alone and then learns that its peer is off. The fact counts
-/// only once a view is installed whose epoch exceeds any that the peer may have used. That keeps fencing tokens
-/// growing, and makes this node's log win when the two meet.
+/// Delays the takeover by a node of a pair (a two-node cluster) that has started alone and then learns that its peer is
+/// off. The peer may have run alone meanwhile, and used epochs that this node has not seen. So this class holds back
+/// the <see cref="OffFact"/> about the peer, and raises <see cref="TakeoverBegun"/> to ask for a view with a much higher
+/// epoch. The peer counts as off only once that view is installed. The higher epoch keeps fencing tokens growing, and
+/// makes this node's log win when the two nodes meet.
 /// </summary>
 internal sealed class PairTakeover
 {
@@ -21,7 +23,7 @@ internal sealed class PairTakeover
     public NodeSet HeldPeer => _heldFact is var (fact, _) ? NodeSet.Of(fact.Node) : NodeSet.Empty;
 
     /// <summary>
-    /// Allows a takeover only if this node's store is not new, because an empty store must not win over the peer's.
+    /// Enables the jump in epoch only if this node's store is not new. An empty store must not win over the peer's.
     /// </summary>
     public void OnStarted(Started started) => _mayLackHistory = started.History is { IsNew: false };
 
@@ -32,6 +34,7 @@ internal sealed class PairTakeover
     {
         if (!_mayLackHistory || !PairRules.IsPairMember(cluster, fact.Node)) return false;
 
+        // There is no takeover from a peer that is still a member, and no jump once the epochs are nearly used up.
         if (view.Contains(fact.Node) || view.Id.Epoch > EpochGaps.MaxEpoch) return false;
         _heldFact = (fact, view.Id.Epoch + EpochGaps.Takeover);
         effects.Raise(new TakeoverBegun(_heldFact.Value.Epoch));

@@ -6,11 +6,11 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// In a pair, re-verifies a stored record that the peer is off (paper 4.4.3). While this node was down the peer may
-/// have taken over, and no third node would know. So the record is not trusted after a reboot
-/// (a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing), until all devices of one fencing level report the peer
-/// off again. Until then the record is "in doubt". It is "refuted" if the peer is known to have been on, or may have
-/// started alone; the devices are then not asked any more.
+/// In a pair (a two-node cluster), re-verifies a stored record that the peer is off (paper 4.4.3). While this node was
+/// down the peer may have taken over, and no third node would know. So the record is not trusted after a reboot
+/// (scenario <c>a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing</c>). It stays "in doubt" until all devices of
+/// one fencing level, a set of devices that fence the peer together, report the peer off again. The record is
+/// "refuted" if the peer is known to have been on, or may have started alone. The devices are then not asked any more.
 /// </summary>
 /// <remarks>
 /// An agent that rejects its arguments may exit with 2, which also means "off". So a bare exit code (one with no other

@@ -8,13 +8,13 @@ namespace Ocf.Resources;
 /// Decides which nodes stay off despite <c>action: reboot</c> (paper 4.4.3). With a fault that survives a reboot, such
 /// as a bad cable, a node would join and be fenced endlessly, and each round would hold up the others. So a node that
 /// is fenced soon after returning from a fencing is not powered on again
-/// (a-node-with-lossy-links-is-rebooted-only-once). A watchdog cannot leave its node off, so that node is notified of
-/// its reset instead (<see cref="ReturnedFromReset"/>).
+/// (scenario <c>a-node-with-lossy-links-is-rebooted-only-once</c>). A watchdog cannot leave its node off, so after the
+/// reboot that node is notified that it was reset (<see cref="ReturnedFromReset"/>).
 /// </summary>
 /// <remarks>
-/// The return times are kept in memory, and the members pass them on in each view: any member may execute the next
-/// fence request, and nodes that reboot each other in turn would forget them (a-pair-does-not-reboot-itself-by-turns).
-/// After a blackout of all nodes, one more reboot happens.
+/// The return times are kept in memory, and the members pass them on in each view, for two reasons. Any member may
+/// execute the next fence request. And nodes that reboot each other in turn would otherwise forget the times
+/// (scenario <c>a-pair-does-not-reboot-itself-by-turns</c>). After a blackout of all nodes, one more reboot happens.
 /// </remarks>
 internal sealed class RebootLimit(FencingState state)
 {
@@ -28,8 +28,8 @@ internal sealed class RebootLimit(FencingState state)
         + "(fence-loop-window); {remedy}",
         "find the cause with 'ocf fence history', then power it on") { Form = FindingForm.Shared };
 
-    // The latest return of each node. The window starts at the return, because a server may need the whole window to
-    // boot.
+    // The latest return of each node. The fence-loop-window starts at the return and not at the fencing, because a
+    // server may need the whole window to boot.
     private readonly List<NodeReturn> _returns = [];
 
     // The incarnations that this node has asked to reset themselves.
@@ -68,9 +68,14 @@ internal sealed class RebootLimit(FencingState state)
     /// <param name="ownIncarnation">The incarnation of this node.</param>
     public void OnNotice(Instant now, ReturnNotice notice, ulong ownIncarnation, Effects effects)
     {
-        if (!notice.WasReset) RecordReturn(new NodeReturn(notice.Node, notice.Incarnation, now, notice.Age));
-        else if (notice.Node == state.Self && notice.Incarnation == ownIncarnation)
-            effects.Raise(new ReturnedFromReset());
+        if (!notice.WasReset)
+        {
+            RecordReturn(new NodeReturn(notice.Node, notice.Incarnation, now, notice.Age));
+            return;
+        }
+
+        var isAboutThisIncarnation = notice.Node == state.Self && notice.Incarnation == ownIncarnation;
+        if (isAboutThisIncarnation) effects.Raise(new ReturnedFromReset());
     }
 
     /// <summary>Returns whether the target must stay off instead of being rebooted, and records that if so.</summary>
@@ -97,6 +102,8 @@ internal sealed class RebootLimit(FencingState state)
         var others = view.Nodes - view.Remotes - state.Self;
         foreach (var each in _returns.Where(each => IsRecentReturn(each, now)))
             effects.Send(others, new ReturnNotice(each.Node, each.Incarnation, each.AgeAt(now), WasReset: false));
+
+        // A newer incarnation in the view shows that the node is back from its reset.
         foreach (var reset in _requestedResets.FindAll(each => view.IncarnationOf(each.Node) > each.Incarnation))
         {
             _requestedResets.Remove(reset);
@@ -133,7 +140,10 @@ internal sealed class RebootLimit(FencingState state)
 }
 
 /// <summary>Reports a node's first incarnation after a fencing, and how long ago it joined.</summary>
-/// <param name="WasReset">The node was a member, and was asked to reset itself through its watchdog.</param>
+/// <param name="WasReset">
+/// If true, the notice goes to that node itself, to say that it is back from a requested watchdog reset. If false, the
+/// notice passes the time of the return on to another member.
+/// </param>
 [Wire(5, 9), Since(FeatureLevel.RebootLimits)]
 internal sealed partial record ReturnNotice(NodeId Node, ulong Incarnation, TimeSpan Age, bool WasReset) : Message
 {

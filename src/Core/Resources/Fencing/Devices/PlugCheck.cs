@@ -5,7 +5,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>What a check has found wrong with the plug of one node.</summary>
+/// <summary>A problem that a check found with a plug, which is the outlet or port that fences one node.</summary>
 internal readonly record struct PlugProblem(NodeId Target, string Text)
 {
     /// <summary>
@@ -66,8 +66,8 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     public static string SummarizeProblems(
         IReadOnlyList<PlugProblem> problems, int checkedCount, ClusterConfiguration configuration)
     {
-        // A text that begins by reporting a node as off is withdrawn when that node is lost, so the other problems come
-        // first.
+        // If the summary begins by reporting a node as off, the whole summary is withdrawn when that node is lost. So
+        // the other problems come first. A text that reports a node as off already contains that node's name.
         var texts =
             from problem in problems
             orderby problem.IsReportedOff
@@ -80,7 +80,7 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     }
 
     /// <summary>
-    /// Truncates the text to fit into a message, whose limit is in bytes. A character takes up to three.
+    /// Truncates the text to fit into a message, whose limit is in bytes. A character needs up to three bytes.
     /// </summary>
     private static string Truncate(string text)
     {
@@ -94,11 +94,12 @@ internal sealed class PlugCheck(FencingDevice device, IReadOnlyList<NodeId> targ
     private string DescribeProblem(NodeId target, PowerReply reply, NodeSet present, string name) =>
         reply.Outcome switch
         {
-            // Reader is the incarnation that has registered on the poison-pill disk.
+            // Reader is the target's incarnation that registered on the poison-pill disk. It must be the current one.
             PowerOutcome.On when device.IsPoisonPill && reply.Reader < view.IncarnationOf(target) =>
                 $"{name} has not registered on this disk; make 'disk' name the same one on all nodes",
             PowerOutcome.On => "",
-            // With a storage fence, off is no fault: a member may not have been unfenced yet.
+            // Off is no fault for an absent node, or for a storage fence (LeavesPower), where a member may still be
+            // waiting to be unfenced.
             PowerOutcome.Off when !present.Contains(target) || device.LeavesPower => "",
             PowerOutcome.Off => $"{FormatOffPrefix(name)} which is a member, so it may fence another node instead",
             _ => reply.Reason == "" ? "no reason given" : reply.Reason,

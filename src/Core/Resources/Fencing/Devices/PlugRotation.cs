@@ -4,8 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Chooses the plugs for the periodic checks of one node. A check is short, so that it rarely delays a fencing on a
-/// device with one session. Each node begins with the nodes after itself, so the first checks of all members together
+/// Chooses the plugs that this node queries in its periodic checks of a fence device. A plug is the outlet or port that
+/// fences one target node. A check covers only a few plugs, so that it rarely delays a fencing on a device that allows
+/// one session at a time. Each node begins with the nodes after itself, so the first checks of all members together
 /// cover every plug.
 /// </summary>
 internal sealed class PlugRotation(NodeId self)
@@ -24,7 +25,7 @@ internal sealed class PlugRotation(NodeId self)
     public NodeId[] ChoosePlugs(FencingDevice device, NodeSet targets)
     {
         var last = _lastCheckedPlug.GetValueOrDefault(device.Id, self);
-        // Continue after the last plug that was checked, and wrap around to the lower indexes.
+        // Continue after the last plug that was checked, and wrap around. False sorts first, so higher indexes lead.
         var inRotationOrder = targets.Select(each => each).OrderBy(each => each.Index <= last.Index);
         NodeId[] next = [.. inRotationOrder.Take(PlugsPerCheck)];
         if (next.Length > 0) _lastCheckedPlug[device.Id] = next[^1];

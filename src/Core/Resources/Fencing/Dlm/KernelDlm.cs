@@ -38,6 +38,7 @@ internal static class KernelDlm
             yield return "an unseen node is not fenced; remove 'startup-fencing: false'";
         foreach (var node in cluster.MemberNodes)
         {
+            // A level is a set of devices that fence the node together. Any level may be the one that succeeds.
             var levels = cluster.LevelsOf(node);
             if (levels.Count == 0) yield return $"no device fences {cluster.NameOf(node)}; {remedy}";
             foreach (var level in levels.Where(each => each.Switches.All(LeavesNodeRunning)))
@@ -45,6 +46,7 @@ internal static class KernelDlm
         }
     }
 
+    /// <summary>Whether the device only cuts the node off from its storage or network, and leaves its power on.</summary>
     private static bool LeavesNodeRunning(FencingDevice device) =>
         device.LeavesPower || new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
 }

@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Tracks the peers that have announced a restart because they lost or regained their storage (paper 4.4.3). They must
 /// not be fenced for that short absence, or each unfencing would cause the next fencing
-/// (a-node-is-not-fenced-for-the-restart-that-unfencing-needs).
+/// (scenario <c>a-node-is-not-fenced-for-the-restart-that-unfencing-needs</c>).
 /// </summary>
 internal sealed class AwaitedRestarts
 {
@@ -20,7 +20,10 @@ internal sealed class AwaitedRestarts
     public void OnAnnounced(NodeId node, ulong incarnation, View view, Effects effects)
     {
         NodeSet.Of(node).MakeRoomIn(ref _announcedIncarnations);
-        if (incarnation <= _announcedIncarnations[node.Index] || incarnation < view.LastLifeOf(node)) return;
+        var isAlreadyAnnounced = incarnation <= _announcedIncarnations[node.Index];
+        if (isAlreadyAnnounced) return;
+        var hasAlreadyRestarted = incarnation < view.LastLifeOf(node);
+        if (hasAlreadyRestarted) return;
         _announcedIncarnations[node.Index] = incarnation;
         effects.After(Timeout, new RestartOverdue(node, incarnation));
         SetAwaitedNodes(_awaitedNodes + node, effects);
@@ -36,8 +39,9 @@ internal sealed class AwaitedRestarts
     }
 
     /// <summary>
-    /// At an older protocol level, which has no announcement, treats each of these nodes that has just restarted as if
-    /// it had announced another restart (unfencing-ends-during-an-upgrade).
+    /// Infers restarts at an older protocol level, which has no announcements. A node that was fenced from its storage
+    /// restarts twice: when it loses the storage, and when it regains it. So each of <paramref name="nodes"/> that has
+    /// just restarted is expected to restart again (scenario <c>unfencing-ends-during-an-upgrade</c>).
     /// </summary>
     public void AssumeRestartsAnnounced(NodeSet nodes, View previous, View view, Effects effects)
     {
@@ -49,6 +53,7 @@ internal sealed class AwaitedRestarts
 
     public void OnRestartTimedOut(RestartOverdue overdue, Effects effects)
     {
+        // Life is the incarnation for which the timer was set. A later announcement has its own timer.
         Invariant.That(overdue.Life <= _announcedIncarnations[overdue.Node.Index]);
         if (overdue.Life == _announcedIncarnations[overdue.Node.Index])
             SetAwaitedNodes(_awaitedNodes - overdue.Node, effects);

@@ -7,10 +7,11 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Keeps this node out of the cluster for a while after it was fenced for bad links or a slow processor (paper 4.4.3).
-/// The other nodes cannot leave it off, because it reboots after its watchdog fires, or unfences itself. It would be
-/// fenced endlessly, and each round would hold up the others (a-node-with-lossy-links-stays-fenced-until-they-heal). So
-/// it neither joins nor unfences itself until it has been healthy for a time that doubles with each relapse, or until
-/// the <c>fence-loop-window</c> has passed.
+/// The other nodes cannot leave such a node off, because it reboots after its watchdog fires, or unfences itself. It
+/// would be fenced endlessly, and each round would hold up the others
+/// (scenario <c>a-node-with-lossy-links-stays-fenced-until-they-heal</c>). So the node neither joins nor unfences
+/// itself until it has been healthy for a while, or the <c>fence-loop-window</c> ("the window") has passed. Each such
+/// fencing is a "relapse", and doubles the time for which the node must be healthy.
 /// </summary>
 /// <remarks>
 /// The state is a <see cref="ProbationRecord"/>, which goes through these stages:
@@ -94,7 +95,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private NodeSet AudiblePeers =>
         _connectivity is null ? NodeSet.Empty : _connectivity.Hears | _connectivity.Returning;
 
-    /// <summary>The audible members whose last heartbeat says that they are serving.</summary>
+    /// <summary>The audible members whose last heartbeat (<c>Said</c>) says that they are serving.</summary>
     private NodeSet ServingPeers => (AudiblePeers & configuration.MemberNodes)
         .Where(peer => _connectivity?.Said[peer.Index].History?.State == ServiceState.Serving);
 
@@ -171,7 +172,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         else if (isFirstRecordedReset)
         {
             // A reset for another cause starts no probation, but counts as a relapse. For example, a cut link may have
-            // left the node with only a lossy peer (a-cut-link-beside-a-lossy-node-resets-no-node-a-third-time).
+            // left the node with only a lossy peer
+            // (scenario `a-cut-link-beside-a-lossy-node-resets-no-node-a-third-time`).
             _record = _record with { Relapses = 1 };
         }
 
@@ -201,7 +203,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         if (!_record.IsInForce) return;
 
         // If any peers are serving, only the links to them count. A peer outside their quorum may itself be the faulty
-        // end of the link (a-probation-ends-beside-another-lossy-node).
+        // end of the link (scenario `a-probation-ends-beside-another-lossy-node`).
         var relevantPeers = _record.Peers & (ServingPeers.IsEmpty ? audibleMembers : ServingPeers);
         if (audibleMembers.IsEmpty || badPeers.Overlaps(relevantPeers)) _healthySince = now;
     }
@@ -263,8 +265,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         && IsKeptOutByBadLinks(GetRecentPeers(_badLinks, now));
 
     /// <summary>
-    /// Whether this node lacks quorum and has bad links to all serving peers. This is checked because the fenced
-    /// incarnations may all have been too short to measure their links.
+    /// Whether this node lacks quorum and has bad links to all serving peers. This test needs no stored suspicion. It
+    /// covers the case that each fenced incarnation ended before it could measure its links and store a suspicion.
     /// </summary>
     private bool IsKeptOutByBadLinks(NodeSet badLinks) =>
         _quorumDecision is { Quorate: false } && !ServingPeers.IsEmpty && badLinks.Contains(ServingPeers);
@@ -281,7 +283,8 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
 
         // Normally this node ignores only peers that have quorum, because the others may need its vote. But a quorum
         // over a bad link arms the watchdogs of all its members, and the next break resets them all. So after repeated
-        // relapses it also ignores peers without quorum (a-degraded-link-resets-no-node-a-third-time).
+        // relapses this node also ignores peers without quorum
+        // (scenario `a-degraded-link-resets-no-node-a-third-time`).
         var mayVote = _record.Relapses < RelapsesToWithholdVote || !HasWatchdogWithoutPill;
         effects.Raise(new PeersIgnored(_record.Peers, OnlyWithQuorum: mayVote));
     }

@@ -12,8 +12,8 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// The other nodes consider an incarnation ended once they have fenced it, so an incarnation that has lost the storage
-/// never uses it again. Each device is first checked (its access is <c>Asked</c>). The answer makes it <c>Open</c> or
-/// <c>Cut</c>, and a failed check makes it <c>Unclear</c>. If it is cut, the node:
+/// never uses it again. Each device is first checked, and its access is <c>Asked</c> until it answers. The answer makes
+/// the access <c>Open</c> or <c>Cut</c>, and a failed check makes it <c>Unclear</c>. If the access is cut, the node:
 /// <list type="number">
 /// <item>waits until nothing here uses the storage;</item>
 /// <item>waits for quorum, at most for <c>JoinTimeout</c>;</item>
@@ -148,7 +148,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     /// <summary>
     /// Whether a member has yet to acknowledge the announced restart. A member that missed it would fence this node
-    /// again (a-lossy-link-does-not-lose-the-announcement-of-a-restart). Nothing runs here during the wait.
+    /// again (scenario <c>a-lossy-link-does-not-lose-the-announcement-of-a-restart</c>). Waiting is safe, because
+    /// nothing runs here meanwhile.
     /// </summary>
     private bool IsAcknowledgementMissing =>
         _view is { Level: >= FeatureLevel.Admission } view && !_acknowledgedBy.Contains(view.Nodes - _self);
@@ -319,15 +320,16 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     private void RestartIfAgentNeedsUnfencing(Effects effects)
     {
         if (_restartEvent is not null || _view is null || _agentsReportedByPeers.Count == 0) return;
-        // This node takes the device for a power switch, so it has never unfenced itself there.
+        // Look for a device that this node assumes to be a power switch, although a peer knows that it needs unfencing.
+        // This node has never unfenced itself at such a device.
         var misjudgedDevice = _configuration.Fencing
             .FirstOrDefault(
                 device => AgentScopes.IsAssumedPowerSwitch(device) && _agentsReportedByPeers.Contains(device.Agent));
         if (misjudgedDevice is null) return;
-        // Announce the restart, but do not wait for acknowledgements. The peer that has identified the agent will next
-        // report itself as fenced, although it can still write as long as the disk has no reservation (a SCSI lock
-        // that admits only registered nodes). This node must neither request nor begin a start based on that report
-        // (an-unregistered-node-takes-nothing-over).
+        // Announce the restart, but restart at once instead of waiting for acknowledgements. The peer that identified
+        // the agent will soon report itself as fenced. Yet that peer can still write as long as the disk has no
+        // reservation (a SCSI lock that admits only registered nodes). If this incarnation saw that report, it might
+        // start the peer's resources (scenario `an-unregistered-node-takes-nothing-over`).
         TryAnnounceRestart(effects);
         _restartEvent = new UnfencingLearned(misjudgedDevice.Agent);
         effects.Raise(_restartEvent);
@@ -340,17 +342,20 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
         _restartEvent is null ? _devices.Find(deviceState => deviceState.LastCallId == callId) : null;
 
     /// <summary>
-    /// Checks the devices again. A fencing aimed at the previous incarnation may hit this one at any time before it
-    /// joins. So only a check that begins after the join shows that its resources still have their storage, and their
-    /// roles.
+    /// Checks the devices again. A fencing aimed at the previous incarnation may hit this incarnation at any time
+    /// before it joins. So only a check that begins after the join shows that this node's resources still have their
+    /// storage, and may keep their roles.
     /// </summary>
     private void RecheckDevices(Effects effects)
     {
         var isFirstJoin = MayManageResources && !_hasJoined;
         _hasJoined |= isFirstJoin;
         foreach (var deviceState in _devices)
-            if (deviceState.Access == StorageAccess.Open || (isFirstJoin && deviceState.Access == StorageAccess.Asked))
+        {
+            var isCheckFromBeforeJoinPending = isFirstJoin && deviceState.Access == StorageAccess.Asked;
+            if (deviceState.Access == StorageAccess.Open || isCheckFromBeforeJoinPending)
                 CallDevice(deviceState, PowerAction.Check, effects);
+        }
     }
 
     private void OnStorageUnused(Effects effects)
@@ -378,8 +383,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     private void OnReply(Instant now, DeviceState deviceState, PowerReply reply, Effects effects)
     {
-        // Only a device that is cut is ever turned on. Whatever uses the storage here is either entitled to it, or
-        // belongs to an incarnation that has lost it.
+        // Only a device that is cut is ever turned on, so every other call is a check.
         Invariant.That(deviceState.LastAction == PowerAction.Check || deviceState.Access == StorageAccess.Cut);
         deviceState.Problem = reply.Reason;
         var previousAccess = deviceState.Access;
@@ -416,7 +420,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     /// <summary>
     /// Returns the interval between checks, which is short for a while after a join. A fence call that began while this
     /// node was away can take effect even after its timeout, and the node would then report resources as running that
-    /// have no storage (a-node-that-is-fenced-after-it-has-rejoined-notices-that).
+    /// have no storage (scenario <c>a-node-that-is-fenced-after-it-has-rejoined-notices-that</c>).
     /// </summary>
     private TimeSpan GetCheckInterval(DeviceState deviceState, Instant now) =>
         _joinedAt is { } joined && now - joined < deviceState.Device.Timeout + MaxLateness
@@ -424,9 +428,9 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
             : CheckInterval;
 
     /// <summary>
-    /// Whether this node may have just joined with the next view. False if that view has only lost nodes: the devices
-    /// are then busy fencing those. True after a missed view, because a node that was frozen sees the same members
-    /// again.
+    /// Whether this node may have just joined with the next view. False if that view has only lost nodes, because the
+    /// devices are then busy fencing the lost nodes. True after a missed view, because a node that was frozen and
+    /// rejoins sees the same members as before.
     /// </summary>
     private bool MayHaveJoined(View next) =>
         _view is not { } last || HasMissedView(last, next) || HasNewNodes(last, next);

@@ -24,8 +24,9 @@ public sealed partial record StorageRestart(ulong Life) : Message
 }
 
 /// <summary>
-/// Reports that this fence agent requires unfencing. Sent in each view, because a node that mistakes the device for a
-/// power switch neither holds nor awaits leases (a-node-learns-of-unfencing-from-its-peers).
+/// Tells the peers that this fence agent requires unfencing. It is sent in each view, because a peer that does not know
+/// this treats the agent's devices as power switches, and then neither holds nor awaits leases
+/// (scenario <c>a-node-learns-of-unfencing-from-its-peers</c>).
 /// </summary>
 [Wire(18, 1), Since(FeatureLevel.UnfencingAgents)]
 internal sealed partial record AgentUnfences([Max(AgentUnfences.MaxPath)] string Agent) : Message
@@ -47,7 +48,7 @@ public sealed record RestartsAwaited(NodeSet Nodes) : Event;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RestartDue : Alarm;
 
-/// <summary>The timeout for a restarting node to rejoin with the incarnation after the given one.</summary>
+/// <summary>The timeout for a restarting node to rejoin. <c>Life</c> is the incarnation that announced its end.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RestartOverdue(NodeId Node, ulong Life) : Alarm;
 

@@ -6,10 +6,11 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Measures how long each lost node has been unable to feed its watchdog (paper 4.4.3), across changes of view and
-/// coordinator. Each member counts how long the node has been outside its own views, and therefore without its leases,
-/// and reports the count in each view. The node has certainly been reset when the members that have not yet counted the
-/// whole timeout form no majority, and its poison pill, if it has one, is also older than the timeout
-/// (restarts-of-another-node-do-not-hold-up-a-watchdog).
+/// coordinator (scenario <c>restarts-of-another-node-do-not-hold-up-a-watchdog</c>). A node may feed its watchdog only
+/// while it has a lease, which a majority of the members must grant. A member grants none to a node outside its view.
+/// So each member counts how long the lost node has been outside its views, and reports that count in each view.
+/// The lost node has certainly been reset once no majority can have granted it a lease within the watchdog's timeout.
+/// If the node has a poison pill, the pill must also be older than that timeout.
 /// </summary>
 /// <remarks>
 /// The counts work in one of two ways, depending on whether the view has electorates (stored quorum rules, such as a
@@ -19,10 +20,11 @@ namespace Ocf.Resources;
 /// have been in a view with the lost node meanwhile.
 /// </para>
 /// <para>
-/// With electorates, a quorum need not overlap every earlier one, so a long absence from these members proves nothing.
-/// There is then a single count for the whole cluster, which each member keeps under its own index. It begins once all
-/// members of a quorate view have installed that view, which ends all older leases. It continues as long as quorate
-/// views follow each other directly (a-long-absence-does-not-shorten-the-wait-for-a-watchdog).
+/// With electorates, a quorum need not overlap every earlier quorum, so the lost node may have got leases elsewhere.
+/// There is then a single count for the whole cluster, which each member keeps under its own index. The count begins
+/// once all members of a quorate view have installed that view, which ends all older leases. It continues as long as
+/// quorate views follow each other directly
+/// (scenario <c>a-long-absence-does-not-shorten-the-wait-for-a-watchdog</c>).
 /// </para>
 /// <para>Time is counted in timer periods, so that a briefly wrong clock does not shorten the wait.</para>
 /// </remarks>
@@ -175,6 +177,7 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         var isNeverReconfigured = configuration.Agreed.Number == 0;
         if (isNeverReconfigured) return !votes.IsMajority(mayHaveGranted);
 
+        // Counts that were made under other votes prove nothing about a majority of the configured votes.
         var doesViewUseConfiguredVotes = _view?.Votes == VoteChange.HashOf(configuration);
         if (!doesViewUseConfiguredVotes) return false;
         if (PairRules.HalfHasQuorum(configuration)) return !votes.IsMajority(mayHaveGranted);

@@ -5,7 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A member's request for a watchdog lease, which asks the others whether they still count it as a member.
+/// A member's request for a watchdog lease, which asks the others whether they still count it as a member. A node may
+/// feed its watchdog only while it has a lease. <c>Number</c> identifies the request, and the grant repeats it.
 /// </summary>
 [Wire(15, 0), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -30,8 +31,8 @@ public sealed partial record ResetYourself(ViewId View, ulong Life) : Message
 }
 
 /// <summary>
-/// Records this node's first incarnation in the machine's current boot, to decide whether a poison pill applies to that
-/// boot.
+/// Records this node's first incarnation (<c>FirstLife</c>) in the machine's current boot. A poison pill names an
+/// incarnation, so this record shows whether a pill applies to the current boot.
 /// </summary>
 [Wire(15, 32), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -40,8 +41,10 @@ public sealed partial record WatchedBoot([Max(255)] string Boot, ulong FirstLife
 /// <summary>
 /// Records the watchdog that was last armed on this machine. The watchdog keeps running when the daemon exits.
 /// </summary>
+/// <param name="Boot">The id of the machine's boot in which the watchdog was armed.</param>
+/// <param name="Terms">The watchdog's timeout, and whether it has a poison pill.</param>
 /// <param name="File">The watchdog's <c>device</c> parameter; empty for the default.</param>
-/// <param name="Disk">Its parameter <c>disk</c>; empty without a poison pill.</param>
+/// <param name="Disk">The watchdog's <c>disk</c> parameter; empty without a poison pill.</param>
 [Wire(15, 33), Since(FeatureLevel.ArmedWatchdogs)]
 internal sealed partial record ArmedBoot(
     [Max(255)] string Boot, WatchdogTerms Terms, [Max(4096)] string File, [Max(4096)] string Disk) : Record

@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Controls the watchdog device of this machine (paper 4.4.3). The watchdog outlives the daemon, and opening or closing
 /// it feeds it. So an incarnation that inherits a running watchdog does not touch it until it is entitled to feed it
-/// (a-daemon-that-keeps-restarting-does-not-outlive-its-pill).
+/// (scenario <c>a-daemon-that-keeps-restarting-does-not-outlive-its-pill</c>).
 /// </summary>
 /// <remarks>
 /// The device is driven by power calls, whose actions describe the effect on the node. <c>KeepOn</c> opens and feeds
@@ -119,6 +119,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         if (IsResetting) return;
         // Do not stop a device that was never armed. A stop opens the device, which starts it, and a driver with
         // 'nowayout' cannot be stopped again, so it would reset the machine.
+        // The action On stops the watchdog.
         if (device is not null && (IsOpen || IsInherited)) CallDevice(PowerAction.On, effects);
         StopPreviousWatchdog(effects);
     }
@@ -135,8 +136,9 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     }
 
     /// <summary>
-    /// Stops the watchdog again in each period while fencing is disarmed. A driver with 'nowayout' silently ignores a
-    /// stop, and would reset all nodes together. For such a driver, each stop acts as a feed.
+    /// Stops the watchdog again in each period while an operator has disarmed fencing. One stop is not enough: a
+    /// driver with 'nowayout' silently ignores it, and would then reset all nodes together. For such a driver, each
+    /// stop acts as a feed.
     /// </summary>
     public void KeepStopped(Effects effects)
     {
@@ -188,7 +190,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 
     /// <summary>
     /// Whether a busy driver should be given more time. A slow driver has not failed, and reporting a failure would
-    /// leave the node unfenceable if it is lost meanwhile (a-node-that-is-lost-as-its-watchdog-opens-is-fenced).
+    /// leave the node unfenceable if it is lost meanwhile
+    /// (scenario <c>a-node-that-is-lost-as-its-watchdog-opens-is-fenced</c>).
     /// Until a failure is reported, the other nodes assume that the watchdog is armed. So the driver gets no more time
     /// than an armed watchdog would take to fire.
     /// </summary>
@@ -196,7 +199,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     {
         if (!reply.IsBusy || _reportedTerms is not null) return false;
         _busySince ??= now;
-        return now - _busySince.Value < new WatchdogTimes(_configured.Terms.Timeout).Fires;
+        var timeUntilWatchdogFires = new WatchdogTimes(_configured.Terms.Timeout).Fires;
+        return now - _busySince.Value < timeUntilWatchdogFires;
     }
 
     private void CallDevice(PowerAction action, Effects effects)
