@@ -17,7 +17,7 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
         Devices is [var only] ? only.Id : string.Join('+', Devices.Select(device => device.Id));
 
     /// <summary>
-    /// The widest fencing scope among the level's devices. That is the minimum, because the enum lists the widest first.
+    /// The widest fencing scope among the level's devices. The enum lists the widest first, so that is the minimum.
     /// </summary>
     public FencingScope Cuts { get; } =
         Devices is [var only] ? only.Cuts : SelectSwitches(Devices).Min(each => each.Cuts);
@@ -26,8 +26,8 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     internal IReadOnlyList<FencingDevice> Switches => SelectSwitches(Devices);
 
     /// <summary>
-    /// The level's heuristics: checks that must all succeed before a switch is used. Empty if the level has no other
-    /// device, because its heuristics then count as its switches.
+    /// The level's heuristics: checks that must all succeed before a switch is used. Empty if the level has nothing but
+    /// heuristics, because they then count as its switches.
     /// </summary>
     internal IEnumerable<FencingDevice> Heuristics =>
         Devices.Where(device => device.IsHeuristic && IsSharedBy(device));
