@@ -26,12 +26,15 @@ internal static class EpochGaps
     public const ulong MaxEpoch = 15_000_000;
 
     /// <summary>
-    /// The revisions skipped per epoch, chosen so that all epochs together fit the twelve digits that a revision has in
-    /// a key.
+    /// How many revisions of the replicated state are skipped for each skipped epoch. A key has twelve digits for a
+    /// revision, and <see cref="MaxEpoch"/> times this number still fits in them.
     /// </summary>
     public const ulong RevisionsPerEpoch = 50_000;
 
-    /// <summary>One configuration revision is skipped per this many epochs.</summary>
+    /// <summary>
+    /// The cluster file has revision numbers of its own, which must also pass any that the lost nodes have committed.
+    /// One of them is skipped per this many skipped epochs.
+    /// </summary>
     public const ulong EpochsPerChange = 10;
 
     private const long SecondsPerDay = 24 * 60 * 60;
@@ -48,26 +51,30 @@ internal static class EpochGaps
         return (ulong)(secondsInFirstDay + laterMinutes);
     }
 
-    /// <summary>
-    /// Returns an upper bound on the views since the cluster was founded, counting from a day before the recorded date.
-    /// The founder's clock may have been ahead, as with a hardware clock in local time, so that
-    /// <paramref name="seconds"/> is negative. Without the extra day, two recoveries would then repeat each other's
-    /// fencing tokens (scenario two-recoveries-differ-although-the-founders-clock-was-ahead).
-    /// </summary>
-    public static ulong MaxViewsSinceFounding(long seconds) =>
-        MaxViewsWithin(Math.Min(seconds, 0) + SecondsPerDay) + MaxViewsWithin(seconds);
+    /// <summary>Returns an upper bound on the views that the cluster has formed since it was founded.</summary>
+    /// <param name="seconds">The current date minus the recorded founding date. It may be negative.</param>
+    public static ulong MaxViewsSinceFounding(long seconds)
+    {
+        // The founding node's clock may have been ahead, as with a hardware clock in local time, so the count begins a
+        // day before the recorded date. Otherwise two recoveries before that date would both count zero views, and
+        // issue the same fencing tokens (scenario two-recoveries-differ-although-the-founders-clock-was-ahead).
+        var elapsedOfExtraDay = seconds < 0 ? SecondsPerDay + seconds : SecondsPerDay;
+        return MaxViewsWithin(elapsedOfExtraDay) + MaxViewsWithin(seconds);
+    }
 
     /// <summary>Returns the epoch at which a generation begins. A generation's number is a packed view id.</summary>
     public static ulong FirstEpochOf(ClusterGeneration? generation) => ViewId.FromPacked(generation?.Number ?? 0).Epoch;
 
     /// <summary>
-    /// Returns the node's generation if the node is a survivor of a recovery and has yet to promise a view in that
-    /// generation; otherwise null.
+    /// Returns the generation that a recovery has founded, if this node is one of its founders and has not yet accepted
+    /// a view in it; otherwise null.
     /// </summary>
     public static ClusterGeneration? GetPendingRecovery(this Started started)
     {
+        // A generation that lists lost nodes comes from a recovery. Its founders are the nodes that survived.
         if (started.Generation is not { Role: GenerationRole.Founder, Lost.IsEmpty: false } generation) return null;
-        return started.History?.Epoch < FirstEpochOf(generation) ? generation : null;
+        var lastAcceptedEpoch = started.History?.Epoch;
+        return lastAcceptedEpoch < FirstEpochOf(generation) ? generation : null;
     }
 }
 

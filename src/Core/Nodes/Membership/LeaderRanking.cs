@@ -4,8 +4,8 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Orders nodes by their right to lead (paper 4.2.3). Members of a view with a majority come first, then those of the
-/// larger view. Within a view, older members come first and members with slow disks last. In a view that this node is
-/// not in, only the founder is known to be the oldest.
+/// larger view. Within a view, older members come first and members with slow disks last. Of a view that this node is
+/// not in, it knows only the founder (the node that proposed the view), and takes the founder to be the oldest.
 /// </summary>
 internal sealed class LeaderRanking(NodeSet configured)
 {
@@ -37,7 +37,8 @@ internal sealed class LeaderRanking(NodeSet configured)
         foreach (var node in nodes)
         {
             var nodeView = ViewOf(node);
-            if (nodeView == ViewId.None || !GetNodesInSameView(node).IsEmpty) continue;
+            var isAlreadyGrouped = !GetNodesInSameView(node).IsEmpty;
+            if (nodeView == ViewId.None || isAlreadyGrouped) continue;
             var members = NodeSet.Empty;
             foreach (var other in nodes)
                 if (ViewOf(other) == nodeView)
@@ -67,6 +68,8 @@ internal sealed class LeaderRanking(NodeSet configured)
         }
         if (MajorityMembers.Contains(node) != MajorityMembers.Contains(other)) return MajorityMembers.Contains(node);
         if (nodeRank.Members.Count != otherRank.Members.Count) return nodeRank.Members.Count > otherRank.Members.Count;
+
+        // The views are equally good. Break the tie by their ids, so that all nodes arrive at the same order.
         return nodeRank.View.Founder == otherRank.View.Founder
             ? nodeRank.View.Epoch < otherRank.View.Epoch
             : nodeRank.View.Founder.Index < otherRank.View.Founder.Index;
@@ -74,10 +77,11 @@ internal sealed class LeaderRanking(NodeSet configured)
 
     /// <summary>Returns the view that a node is assumed to be in.</summary>
     /// <remarks>
-    /// Normally that is the view in its last heartbeat. A member of this node's view that reports an older one is
-    /// assumed to be in this view in two cases: the view is recent, so the member is about to install it; or the member
-    /// is no longer heard, so its heartbeat is out of date. Otherwise it has promised another view since. The others
-    /// then do not count it as a member, so this node must not wait for it to lead.
+    /// Normally that is the view that the node's last heartbeat announces (its <c>Beacon</c>). A member of this node's
+    /// view that announces an older view is assumed to be in this node's view in two cases: the view is recent, so the
+    /// member is about to install it; or the member is no longer heard, so its heartbeat is out of date. In any other
+    /// case the member has accepted a different proposal. The other nodes then do not count it as a member, so this
+    /// node must not wait for it to lead.
     /// </remarks>
     private static ViewId InferViewOf(NodeId node, Connectivity connectivity, View? view, bool isViewRecent)
     {
@@ -86,7 +90,8 @@ internal sealed class LeaderRanking(NodeSet configured)
         if (view is null || nodeView.CompareTo(view.Id) > 0) return nodeView;
         if (node == connectivity.Self) return view.Id;
         var mayHaveInstalled = isViewRecent || !connectivity.Hears.Contains(node);
-        return mayHaveInstalled && view.IncarnationOf(node) == heartbeat.Incarnation ? view.Id : nodeView;
+        var isMember = view.IncarnationOf(node) == heartbeat.Incarnation;
+        return mayHaveInstalled && isMember ? view.Id : nodeView;
     }
 
     /// <summary>The facts by which one node is ranked.</summary>

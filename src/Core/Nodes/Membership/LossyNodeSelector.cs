@@ -7,13 +7,17 @@ namespace Ocf.Nodes;
 /// prefers to drop a node whose other links lose heartbeats, and uses the newest evidence that tells the two ends
 /// apart: first the current bad links, then those since the link broke, then those shortly before.
 /// </summary>
+/// <remarks>
+/// A bad link loses heartbeats, and a broken link has lost contact altogether. A lossy node has bad links to several
+/// peers. <c>ExpiredEnds</c> are the nodes at the ends of links that have stayed broken beyond their grace period.
+/// </remarks>
 internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
 {
     // How many token timeouts a suspect must be without a bad link to be cleared. A longer memory would blame a node
     // that is healthy again (scenario losses-that-are-over-decide-no-cut).
     private const int TokensToClear = 12;
 
-    // Nodes that have had several bad links at once.
+    // Nodes that have recently been lossy.
     private NodeSet _suspects;
 
     // The members that had not restarted at the last call, and so have seen the same evidence as this node.
@@ -31,21 +35,28 @@ internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
         Invariant.That(brokenLinks.FaultyNode.Count <= 1, brokenLinks.FaultyNode);
         var lossy = links.FindLossyNodes(members);
 
-        // Forget the suspects when a member joins, because it has not seen the past and would choose the other end.
-        if (!_observers.Contains(observers)) _suspects = NodeSet.Empty;
+        // Forget the suspects when a member joins. The new member has not seen the earlier losses, and all members must
+        // choose the same end.
+        var hasNewObserver = !_observers.Contains(observers);
+        if (hasNewObserver) _suspects = NodeSet.Empty;
         _observers = observers;
         UpdateSuspects(now, lossy, links.AffectedNodes, token);
+
+        // First evidence: one end is lossy right now.
         if (lossy.Overlaps(brokenLinks.ExpiredEnds)) return lossy;
 
+        // Second evidence: the bad links since the break. FaultyNode, if any, is an end of every broken link.
         var blamed = brokenLinks.FaultyNode.IsEmpty
             ? links.FindWorseEnd(brokenLinks.ExpiredEnds, members)
             : brokenLinks.FaultyNode;
 
-        // Fall back on earlier evidence if it blames only one end, because the lossy links of a node may seem good
-        // throughout a break (scenario earlier-losses-tell-which-end-is-lossy).
-        if (blamed.IsEmpty && links.AreEqualPair(brokenLinks.ExpiredEnds)
-            && !_suspects.Contains(brokenLinks.ExpiredEnds))
+        // Third evidence: only one of two ends with equal votes was lossy before the break. This is needed because the
+        // bad links of a node may seem good throughout a break (scenario earlier-losses-tell-which-end-is-lossy).
+        var areAllEndsSuspects = _suspects.Contains(brokenLinks.ExpiredEnds);
+        if (blamed.IsEmpty && links.AreEqualPair(brokenLinks.ExpiredEnds) && !areAllEndsSuspects)
             blamed = _suspects & brokenLinks.ExpiredEnds;
+
+        // Drop the blamed node too, unless the remaining nodes would lose quorum.
         return !blamed.IsEmpty && links.MayLeaveOut(lossy | blamed) ? lossy | blamed : lossy;
     }
 

@@ -72,8 +72,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private readonly ViewChangeGracePeriod _gracePeriod;
     private readonly RollingRestartWindow _restartWindow = new();
 
-    // The leader whose proposal this node waits for, since when, and the timeout for which the timer was set (a
-    // duration from Since). Null if it waits for none.
+    // The leader whose proposal this node waits for, when the wait began, and how long after that beginning the current
+    // timer fires. Null if this node waits for no leader.
     private (NodeId Leader, Instant Since, TimeSpan Deadline)? _leaderWait;
 
     // The value of AgreementProtocol.Joiners that was last reported with JoinersPromised.
@@ -180,6 +180,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 return true;
             case TakeoverBegun takeover:
                 _promise.ObserveEpoch(takeover.Epoch);
+                // The takeover needs a view in a higher epoch, and this flag forces a new view.
                 _state.HasLostMessages = true;
                 return true;
             case LookDue:
@@ -191,7 +192,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 return StepMessage(input, effects);
             case RepeatDue due:
                 _agreement.OnRetransmitTimer(input.Now, due, effects);
-                // A deadline may have grown since its timer was set.
+                // Check for overdue members here too, because their timeout may have grown since its timer was set.
                 return !_agreement.FindOverdueNodes(input.Now).IsEmpty;
             case MemoryDue:
                 _promise.Persist(effects);
@@ -210,7 +211,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 OnStarted(input.Now, started, effects);
                 return false;
             case ListenDue:
-                // Outdated or irrelevant: the conditions above do not hold.
+                // The node has already stopped listening, so the timer is outdated.
                 return false;
             default:
                 Invariant.UnknownEvent(input.Event);
@@ -239,10 +240,11 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     {
         switch (input.Event)
         {
-            // PastIsKnown means that a view with new nodes (those with empty stores) has gained quorum.
-            // In two cases a new node gets its vote as soon as its view has quorum, without waiting for its log. If all
-            // members are new, they are founders and have nothing to catch up with. And below level 4 a new node stores
-            // no evidence of its cluster, so without a vote it could help to found another one.
+            // PastIsKnown means that a view with new nodes (nodes with empty stores) has gained quorum. A new node
+            // normally gets its vote only once its log has caught up. It gets the vote now in two cases:
+            // - Below the level NewDisks, it stores no evidence that its cluster exists, so while it has no vote it
+            //   could help to found a second cluster.
+            // - All members are new, so they are founding the cluster and have nothing to catch up with.
             case PastIsKnown known when known.View == View?.Id && _promise.HasNewStore
                 && (View.Level < FeatureLevel.NewDisks || View.Newcomers == View.Nodes):
                 _state.Electorates.OnQuorumConfirmed(effects);
@@ -252,8 +254,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 if (done.View == _promise.PromisedView) _state.Pair.OnCaughtUp(View, effects);
                 if (View.Electorates is not null)
                 {
-                    // A later quorum may share no node with an earlier one. It learns which incarnations the earlier
-                    // one had only because each member in between persists them here.
+                    // Persist the incarnations seen so far. After a change of electorates, a later quorum may share no
+                    // node with an earlier quorum, and learns the earlier incarnations only from these records.
                     _promise.Persist(effects);
                     _state.Electorates.OnCaughtUp(effects);
                 }
@@ -297,7 +299,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             case Withdraw withdraw:
                 return _agreement.OnWithdraw(input.From, withdraw);
             case Renew renew when renew.View == _state.Beacon:
-                // A member asks for the installed view to be replaced.
+                // A member has lost messages, and asks for the installed view to be replaced.
                 _state.HasLostMessages = true;
                 return true;
             default:
@@ -306,8 +308,9 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     }
 
     /// <summary>
-    /// Adopts a peer's higher protocol level on a new node that is alone. An empty store has the oldest level, which
-    /// cannot record what runs on this node, and that must be recorded before the peer's configuration replaces ours
+    /// Adopts a peer's higher protocol level, if this node has an empty store and is alone. Returns true if it did.
+    /// An empty store has the oldest level, at which the node cannot record which resources run on it. The node must
+    /// record them before the peer's configuration replaces its own
     /// (scenario a-node-on-a-new-disk-remembers-what-it-found-running).
     /// </summary>
     private bool TryAdoptLevel(int level, Effects effects)
@@ -383,7 +386,9 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         }
 
         // During a rolling restart, do not form a view that lacks quorum.
-        if (!IsNewViewNeeded(group) || (_restartWindow.IsUnderWay(now) && !_state.Contacts.HasOutrightQuorum(group)))
+        var shouldFormView =
+            IsNewViewNeeded(group) && (!_restartWindow.IsUnderWay(now) || _state.Contacts.HasOutrightQuorum(group));
+        if (!shouldFormView)
         {
             _leaderWait = null;
             _gracePeriod.Reset();
@@ -421,8 +426,9 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private NodeSet Reachable => (_state.Connectivity?.Reachable ?? NodeSet.Empty) + _state.Self;
 
     /// <summary>
-    /// Whether to delay a proposal for a member behind a link that may heal. Such a member is not dropped merely to
-    /// admit a newcomer, nor if the view needs its votes (scenario a-slow-disk-is-kept-when-two-members-are-lost).
+    /// Whether to delay a proposal because part of the group is behind a broken link that may heal. The proposal waits
+    /// if no member is lost, so that it would only admit new nodes. It also waits if quorum needs the votes of the
+    /// unreachable nodes (scenario a-slow-disk-is-kept-when-two-members-are-lost).
     /// </summary>
     private bool ShouldWaitForBrokenLink(NodeSet group)
     {
@@ -456,12 +462,13 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private void AwaitLeader(NodeId leader, NodeSet group, Instant now, Effects effects)
     {
         Invariant.That(leader != _state.Self && group.Contains(leader), leader, _state.Self, group);
-        // Add the grace period of a broken link (Timing.Patience) in two cases. If the agreement is not urgent, the
-        // leader may wait for such a link, and then spend its whole timeout on a proposal that fails
-        // (a-leader-that-waits-for-a-stalled-disk-is-not-refused). And if part of the group is behind a broken link,
-        // the leader may know of a member that this node considers gone.
+
+        // Wait longer, by the grace period of a broken link (Timing.Patience), in two cases:
+        // - The agreement is not urgent. The leader may first wait for a broken link, and then spend its whole timeout
+        //   on a proposal that fails (scenario a-leader-that-waits-for-a-stalled-disk-is-not-refused).
+        // - Part of the group is behind a broken link. The leader may be waiting for a member that this node has lost.
         var timeout = _state.GetAgreementTimeout(group);
-        var isUrgent = timeout <= _state.Timing.Consensus;
+        var isUrgent = timeout <= _state.Timing.Consensus; // A view that is not urgent gets a multiple of Consensus.
         var reachesWholeGroup = Reachable.Contains(group);
         if (!isUrgent || !reachesWholeGroup) timeout += _state.Timing.Patience;
 

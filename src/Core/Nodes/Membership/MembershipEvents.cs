@@ -5,7 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>Proposes the members of the next view. Sent by the node that leads the partition.</summary>
-/// <param name="Lives">By node index: the incarnation of each proposed member and remote node; otherwise zero.</param>
+/// <param name="Lives">
+/// The proposed incarnations ("lives") of the members and remote nodes, by node index. Zero for other nodes.
+/// </param>
 /// <param name="Level">The protocol level that is to be in force.</param>
 /// <param name="Votes">A hash of the configured members and their votes, by which all count quorum.</param>
 [Wire(3, 0)]
@@ -48,19 +50,22 @@ public sealed partial record Propose(
 /// <param name="View">The sender's current view, as <see cref="ViewId.Packed"/>.</param>
 /// <param name="Level">The protocol level that the sender has promised: the proposed one, or a newer one.</param>
 /// <param name="Before">The last view that the sender promised to another proposer, also packed.</param>
-/// <param name="Required">The nodes that a quorum with this node needs, while <c>two-node</c> changes.</param>
+/// <param name="Required">
+/// While the option <c>two-node</c> is being turned on or off: the nodes without which the sender's views lack quorum.
+/// </param>
 /// <param name="Electorates">
-/// Absent if the sender has never had a quorum rule other than the majority or <c>two-node</c>.
+/// The sender's electorates. Null if it has never had a quorum rule other than the majority or <c>two-node</c>.
 /// </param>
 /// <param name="Memory">The evidence for detecting rolled-back disks. Absent below protocol level 4.</param>
 /// <param name="OnlyJoins">True if the sender has no vote yet, and has evidence that the cluster exists.</param>
 /// <param name="LastPairView">
-/// While <c>two-node</c> is being turned off: a view of both nodes in which the sender had everything that either had
-/// committed alone. Otherwise zero. See <see cref="PairTransition"/>.
+/// While <c>two-node</c> is being turned off: the packed id of the last view of both nodes in which the sender's log
+/// had every change that either node had committed alone. Otherwise zero. See <see cref="PairTransition"/>.
 /// </param>
 /// <param name="PairEndedAfter">
-/// The view after which the pair ended: the sender's very next view had both nodes of the pair, under the new votes.
-/// Zero if there is none.
+/// The packed id of the sender's last view before <c>two-node</c> was turned off, if its very next view had both nodes
+/// under the new votes. Otherwise zero. A member whose <paramref name="LastPairView"/> equals this id no longer needs
+/// its <paramref name="Required"/> nodes.
 /// </param>
 [Wire(3, 1), ReleasedAt(2, 3)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -150,8 +155,8 @@ public sealed record ViewInstalled(View View) : Event;
 public sealed record VotesChanged(ClusterConfiguration Configuration) : Event;
 
 /// <summary>
-/// Raised by quorum when a view that has members with new disks gains quorum. Its members then together know everything
-/// that earlier views agreed on.
+/// Raised by the quorum component when a view that has members with empty stores gains quorum. The members then
+/// together know everything that earlier views agreed on.
 /// </summary>
 public sealed record PastIsKnown(ViewId View) : Event;
 

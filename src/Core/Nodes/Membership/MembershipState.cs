@@ -152,10 +152,14 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             connectivity.Said[self.Index].Incarnation == Incarnation,
             connectivity.Said[self.Index].Incarnation, Incarnation);
         _unfilteredConnectivity = connectivity;
-        // Remote nodes must not influence who is a member, and liveness may not know of a removal yet.
+
+        // Filter out the nodes that cannot be members. Remote nodes must not influence who is a member, and the
+        // liveness component may still report a node that has been removed.
         var hasIneligibleNodes = !LatestConfiguration.RemoteNodes.IsEmpty
             || !EligibleMembers.Contains(connectivity.HeardBy(EligibleMembers));
-        // A remote node rejects a view with a member that it has not added yet, and would be fenced for that.
+
+        // Also filter out an added node until the remote nodes have it in their configuration. A remote node would
+        // reject a view with an unknown member, and would be fenced for that.
         var unknownToRemotes = _added & FindNodesUnknownTo(View?.Remotes ?? NodeSet.Empty);
         Connectivity = hasIneligibleNodes ? connectivity.Among(EligibleMembers - unknownToRemotes) : connectivity;
 
@@ -210,8 +214,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         || Electorates.IsOutdatedBy(next);
 
     /// <summary>
-    /// Applies the new timeouts once all reachable members have them. A member whose timeout for the view is shorter
-    /// than the proposer's timeout for answers would refuse that proposer.
+    /// Puts the pending configuration's timeouts in force, once the heartbeats of all reachable members report that
+    /// configuration. Otherwise a member might wait less long for a view than its proposer waits for answers, and would
+    /// then refuse the proposer.
     /// </summary>
     private void ApplyTimeouts()
     {
@@ -230,7 +235,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(
             LatestConfiguration.RemoteNodes.Contains(wanted.Nodes), LatestConfiguration.RemoteNodes, wanted.Nodes);
-        // This node is the coordinator that requests the handover, so it is among the members that must not coordinate.
+        // Yielding lists the members that must not coordinate the next view. Only a coordinator that wants to give up
+        // its role fills the list, so the list includes this node.
         Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self), wanted.Yielding, self);
         _requestedRemotes = wanted.Nodes;
         DemotedNodes = wanted.Yielding;
@@ -430,10 +436,11 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public void PublishBeacon(int level, Effects effects)
     {
         Invariant.That(SupportedLevels.Contains(level), SupportedLevels, level);
-        Invariant.That((Beacon & ViewId.Spent) == 0, Beacon); // No founder's index uses that bit.
-        // Ask for no view while a link is broken. A leader that has not learned of the break would renew it in vain at
-        // every round trip (scenario a-member-that-loses-packets-is-excluded-alone,
-        // a-view-is-not-renewed-again-while-a-link-stays-broken).
+        // The Spent flag is added below, so the packed view id itself must leave that bit free.
+        Invariant.That((Beacon & ViewId.Spent) == 0, Beacon);
+        // Lost messages are not reported while a link is broken. A leader that has not learned of the break would form
+        // a new view at every round trip, and each would be spent at once (scenarios
+        // a-member-that-loses-packets-is-excluded-alone and a-view-is-not-renewed-again-while-a-link-stays-broken).
         var hasBrokenLink = !(Contacts.MembersWithPendingBreaks | _unreachedMembers).IsEmpty;
         var asksForView = (HasLostMessages && !hasBrokenLink) || IsOutdated;
         var isMajority = View is not null && Contacts.HasOutrightQuorum(View.Nodes);

@@ -14,10 +14,14 @@ namespace Ocf.Nodes;
 /// The steps: <see cref="OnPromised"/> starts a transition, and <see cref="OnCaughtUp"/> ends it.
 /// <para>
 /// <see cref="OnInstalled"/> may end it sooner if the pair is being dissolved, for example by adding a third node. This
-/// node is in sync if it has caught up in a view of both nodes (<see cref="LastPairView"/>), and neither has been in
-/// another view since. It then already has everything that either committed alone. So it is enough that any member has
-/// installed a view of both under the new votes, directly after that one
-/// (scenario a-crash-as-two-node-ends-costs-no-quorum).
+/// is called the shortcut, and it has two conditions (scenario a-crash-as-two-node-ends-costs-no-quorum):
+/// <list type="number">
+/// <item>This node was in sync in some view V of both nodes (<see cref="LastPairView"/>). That means that its log had
+/// everything that either node had committed alone.</item>
+/// <item>Some member has the proof that V was directly followed by a view of both nodes under the new votes
+/// (<see cref="PairEndedAfterView"/>). So neither node can have committed anything alone after V.</item>
+/// </list>
+/// Views are given by their packed ids, in which zero stands for no view.
 /// </para>
 /// </remarks>
 internal sealed class PairTransition
@@ -79,7 +83,8 @@ internal sealed class PairTransition
             LastPairView = _stored.LastPairView;
         }
 
-        // A new generation requires all its founders in the same way, because any of them may have the longest log.
+        // After a recovery or a restore, the new generation's founders are required in the same way, because any of
+        // them may have the longest log.
         if (started.Generation is { Role: GenerationRole.Founder } generation
             && (started.GetPendingRecovery() is not null || started.History is { IsNew: true }))
         {
@@ -135,7 +140,7 @@ internal sealed class PairTransition
         var previousView = view.After;
         var followsDirectly = previousView != 0;
 
-        // The pair stays in sync through a view of both that directly follows the last one in which it was in sync.
+        // This node stays in sync if a view of both nodes directly follows the last view in which it was in sync.
         if (followsDirectly && previousView == _lastSyncedView && view.Nodes == _pair) _lastSyncedView = view.Id.Packed;
 
         // Record the proof that the pair has ended: these votes are not a pair's, and both former nodes are present.
@@ -145,8 +150,8 @@ internal sealed class PairTransition
         var mayUseShortcut = LastPairView != 0;
         var isProvedHere = LastPairView == PairEndedAfterView;
 
-        // The proposer drops this node's required nodes from the view if another member has the proof. Electorates can
-        // make it drop them too, so an empty set shows the proof only in a view without electorates.
+        // If another member has the proof, the proposer leaves the view's required nodes empty. With electorates they
+        // may be empty for another reason, so the empty set counts as a proof only in a view without electorates.
         var isProvedByPeer = view is { Required.IsEmpty: true, Electorates: null };
         if (mayUseShortcut && (isProvedHere || isProvedByPeer)) CompleteTransition(effects);
     }
@@ -156,7 +161,7 @@ internal sealed class PairTransition
     {
         if (view.Nodes == _pair) _lastSyncedView = view.Id.Packed;
 
-        // Catching up with the peer clears this flag, unless two-node is in force or is about to be.
+        // After catching up with the peer, only two-node that is in force, or is about to be, still matters.
         _mayHaveHadTwoNode = view.Nodes != _pair || _halfHasQuorum || _latestHasTwoNode;
         CompleteTransition(effects);
     }

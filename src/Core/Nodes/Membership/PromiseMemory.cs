@@ -28,8 +28,8 @@ public sealed partial record PromiseMemory(
     internal const int MaxOwnMarks = 8;
 
     /// <summary>
-    /// Returns the memory of a new store, which is responsible only for incarnations after the given one. The earlier
-    /// ones had another disk.
+    /// Returns the memory of a new store. The given incarnation and earlier ones had another disk, so their promises
+    /// cannot be checked. The mark has the highest possible epoch, so that it covers any promise of that incarnation.
     /// </summary>
     internal static PromiseMemory ForNewStore(ulong incarnation) =>
         new([new PromiseMark(incarnation, ulong.MaxValue)], Peers: []);
@@ -45,19 +45,26 @@ public sealed partial record PromiseMemory(
     }
 
     /// <summary>
-    /// Whether this memory already has the incarnations of the view's members. A newcomer must be recorded if it was a
-    /// member before. Otherwise a restart of this node would hide that the newcomer's old disk has come back
-    /// (scenario the-snapshot-of-a-replaced-disk-continues-no-primary).
+    /// Whether this memory needs no update for the view, because it has the incarnation of every other member.
     /// </summary>
     internal bool KnowsIncarnationsOf(View view, NodeId self) => view.Members.All(member =>
     {
         if (member.Node == self) return true;
         var recorded = IncarnationOf(member.Node);
         if (recorded == member.Incarnation) return true;
-        return member.IsNew && (recorded == 0 || view.WentBack.Contains(member.Node));
+        if (!member.IsNew) return false;
+
+        // A member with a new store may stay unrecorded if it was never a member before, or if it was rolled back and
+        // so keeps its old mark. A member whose disk was replaced must be recorded. Otherwise this node could not tell,
+        // after a restart, that the member's old disk has come back
+        // (scenario the-snapshot-of-a-replaced-disk-continues-no-primary).
+        var wasNeverMember = recorded == 0;
+        return wasNeverMember || view.WentBack.Contains(member.Node);
     });
 
-    /// <summary>Records this node's promise. It replaces that of the same incarnation, or the oldest if full.</summary>
+    /// <summary>
+    /// Records this node's promise. It replaces the mark of the same incarnation, or the oldest mark if the list is full.
+    /// </summary>
     internal PromiseMemory With(PromiseMark promised) => this with
     {
         Own = [.. Own.Where(each => each.Incarnation != promised.Incarnation).TakeLast(MaxOwnMarks - 1), promised],
@@ -69,8 +76,8 @@ public sealed partial record PromiseMemory(
     internal PromiseMemory ResetTo(PromiseMark promised) => this with { Own = [promised] };
 
     /// <summary>
-    /// Records the members of an installed view. A rolled-back member keeps its old mark, because it may miss this
-    /// view.
+    /// Records the promises of an installed view's members. A rolled-back member (<c>WentBack</c>) keeps its old mark,
+    /// because it may never install this view, and its rollback must then be detected again.
     /// </summary>
     internal PromiseMemory With(View installed)
     {

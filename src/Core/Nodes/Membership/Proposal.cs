@@ -39,8 +39,8 @@ internal sealed class Proposal(Propose propose)
     /// <summary>
     /// Builds the view that all have accepted. Members of the founder's view keep their age, and all others join now,
     /// so that a node that was partitioned cannot return as the oldest and take over from the members that kept
-    /// working. The founder can lack a view only alongside an earlier release; the members of the newest view then keep
-    /// their age.
+    /// working. If the founder has no view, which happens only in a cluster with an earlier release, the members of the
+    /// newest view keep their age.
     /// </summary>
     /// <param name="demoted">Members that would be poor coordinators now, and so count as the youngest.</param>
     /// <param name="votes">The configuration with the promised votes.</param>
@@ -87,12 +87,10 @@ internal sealed class Proposal(Propose propose)
         if (propose.Level >= FeatureLevel.FoundingZones && (areAllNew || !required.IsEmpty))
             electorates = electorates?.WithInitialZones(id.Packed, propose.Members, votes);
 
-        // New members must not found a cluster if there is evidence that it exists: a member's own evidence, or a
-        // rolled-back store that had a vote. They may if all configured nodes are present, because no absent node can
-        // then have the data.
+        // If all members are new, they would normally found a cluster. They must not if there is evidence that the
+        // cluster exists already, and an absent node may have its data. Such a view can only wait to join the cluster.
         var isNodeAbsent = !propose.Members.Contains(votes.MemberNodes);
-        var onlyJoins = areAllNew && isNodeAbsent
-            && (rolledBack.Overlaps(FindVoters()) || _accepts.Any(accept => accept?.OnlyJoins == true));
+        var onlyJoins = areAllNew && isNodeAbsent && HasEvidenceOfCluster(rolledBack);
 
         // 'two-node' applies only under an electorate that has no rule but the majority. If none is in force, no node
         // of a pair can be a quorum alone, and so no nodes need to be required.
@@ -102,6 +100,10 @@ internal sealed class Proposal(Propose propose)
             id, ordered, lastSeen, propose.Level, directPredecessor, FindRemoteNodes(lastSeen), propose.Votes, required,
             electorates, rolledBack, onlyJoins);
     }
+
+    /// <summary>Whether a rolled-back member once had a vote, or a member reports that the cluster exists.</summary>
+    private bool HasEvidenceOfCluster(NodeSet rolledBack) =>
+        rolledBack.Overlaps(FindVoters()) || _accepts.Any(accept => accept?.OnlyJoins == true);
 
     /// <summary>
     /// Whether another acceptance proves that this member's change from <c>two-node</c> is complete, so that its
@@ -121,8 +123,8 @@ internal sealed class Proposal(Propose propose)
         {
             if (_accepts[node.Index] is not { Memory: { } ownMemory }) continue;
 
-            // A peer's marks hold, by node index, the promise of each node that it remembers. Incarnation zero means
-            // that it remembers none.
+            // A peer's marks hold, by node index, the last promise of each node that the peer remembers. A mark with
+            // incarnation zero means that the peer remembers no promise of that node.
             foreach (var peer in propose.Members - node)
                 if (_accepts[peer.Index]?.Memory?.Peers is { } marks && node.Index < marks.Count
                     && marks[node.Index].Incarnation > 0 && ownMemory.LacksPromise(marks[node.Index]))
@@ -167,8 +169,9 @@ internal sealed class Proposal(Propose propose)
         Invariant.That(lastSeen.Length >= propose.Lives.Count, lastSeen.Length, propose.Lives.Count);
         var proposedNodes = NodeSet.Empty;
 
-        // Lives holds the proposed incarnation of each member and remote node by node index, and zero for other nodes.
-        for (var i = 0; i < propose.Lives.Count && propose.Level >= FeatureLevel.RemoteNodes; i++)
+        if (propose.Level < FeatureLevel.RemoteNodes) return proposedNodes;
+        for (var i = 0; i < propose.Lives.Count; i++)
+            // Lives holds the proposed incarnation of each member and remote node, and zero for other nodes.
             if (propose.Lives[i] > 0 && propose.Lives[i] == lastSeen[i])
                 proposedNodes += new NodeId((byte)i);
         return proposedNodes - propose.Members;

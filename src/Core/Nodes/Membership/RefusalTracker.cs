@@ -36,7 +36,8 @@ internal sealed class RefusalTracker(NodeSet configured, TimeSpan initialDuratio
     public void Refuse(NodeId node, Instant now, Effects effects)
     {
         Invariant.That(configured.Contains(node), configured, node);
-        var duration = new TimeSpan(InitialDuration.Ticks << Math.Min(_refusalCounts[node.Index], MaxDoublings));
+        var doublings = Math.Min(_refusalCounts[node.Index], MaxDoublings);
+        var duration = new TimeSpan(InitialDuration.Ticks << doublings);
         _refusalCounts[node.Index]++;
         _refusedUntil[node.Index] = now + duration;
         RefusedNodes += node;
@@ -55,14 +56,16 @@ internal sealed class RefusalTracker(NodeSet configured, TimeSpan initialDuratio
 
     /// <summary>
     /// Ends the refusal of a peer when that peer stops refusing this node. A peer does not answer a node that it
-    /// refuses, so its silence proved nothing. If the refusal went on, a node that was kept out would miss its chance
-    /// to join after a failed fencing (scenario a-kept-out-node-with-most-votes-joins-after-a-failed-fencing).
+    /// refuses, so its silence did not show that it is unresponsive. For example, n1 refuses n2 while n2 is being
+    /// fenced, and n2 refuses n1 for not answering. If the fencing fails, n2 must be ready to join at once
+    /// (scenario a-kept-out-node-with-most-votes-joins-after-a-failed-fencing).
     /// </summary>
     public void UpdateConnectivity(Connectivity connectivity)
     {
         foreach (var peer in connectivity.Reachable - connectivity.Self)
         {
-            if (connectivity.Said[peer.Index].Refuses.Contains(connectivity.Self))
+            var peerHeartbeat = connectivity.Said[peer.Index];
+            if (peerHeartbeat.Refuses.Contains(connectivity.Self))
             {
                 _peersRefusingUs += peer;
             }

@@ -11,6 +11,10 @@ namespace Ocf.Nodes;
 /// one among all heard nodes. The durations come from the timing options: <c>Join</c> is the short interval at which
 /// membership messages are repeated, <c>Consensus</c> is the timeout of an agreement, and <c>Patience</c> is the grace
 /// period of a lost node, a little over two tokens.
+/// <para>
+/// A member is lost if it is gone, or has been out of contact with another member for too long. It is silent if no
+/// other member hears it. A pending break is a broken link that is still within its own grace period.
+/// </para>
 /// </remarks>
 internal sealed class ViewChangeGracePeriod(MembershipState state)
 {
@@ -27,8 +31,9 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
     public void Reset() => _startedAt = null;
 
     /// <summary>
-    /// Called when this node has accepted another node's proposal. If that proposal fails while this node is outside
-    /// the best group, the period restarts, so that the proposer has time for another attempt.
+    /// Called when this node has accepted another node's proposal. If the next check finds this node outside the best
+    /// group, it then counts as having just dropped out. That restarts the period, and so gives the proposer time for
+    /// another attempt.
     /// </summary>
     public void OnPromised() => _wasOutsideBestGroup = false;
 
@@ -38,9 +43,10 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
     public bool CheckExpired(Instant now, NodeSet group, bool isOutsideBestGroup, Effects effects)
     {
         Invariant.That(group.Contains(state.Self), group, state.Self);
-        // Restart the period when this node drops out of the best group. The first member that notices a dead node
-        // drops out briefly. If a view had been needed for long by then, that member would form one of its own at once
-        // (scenario the-first-member-to-miss-a-node-does-not-leave-the-majority).
+
+        // Restart the period when this node drops out of the best group. If n3 dies and n1 notices first, n1 seems
+        // worse connected than the others until they notice too. Had its period already run out for another reason, n1
+        // would at once form a view without them (scenario the-first-member-to-miss-a-node-does-not-leave-the-majority).
         var hasJustDroppedOut = isOutsideBestGroup && !_wasOutsideBestGroup;
         if (_startedAt is null || hasJustDroppedOut) _startedAt = now;
         _wasOutsideBestGroup = isOutsideBestGroup;
@@ -49,6 +55,7 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
         var isTimerSoonEnough = _timerAt is { } next && next > now && next <= now + remaining;
         if (isTimerSoonEnough) return false;
         _timerAt = now + remaining;
+        // The timer makes Membership check again.
         effects.After(remaining, LookDue.Instance);
         return false;
     }
@@ -67,14 +74,15 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
         // member still reports an older view. Wait, because that member may be about to install this one.
         if (state.MatchesView(group)) return state.NeedsViewRenewal ? baseDelay : timing.Consensus;
 
-        // A coordinator with a broken link may only be the first to notice a dead node, so give the others time to
-        // notice too. A proposal by another member would fail, and cost the coordinator its knowledge of what lost
-        // nodes run (scenario lost-large-packets-are-found-before-a-failover).
+        // The coordinator has lost contact with a member that others still hear. The member may be dead, and the
+        // coordinator merely the first to notice, so give the others time to notice too. Otherwise another member would
+        // propose a view in vain, and after that failed attempt the coordinator could no longer be sure which resources
+        // the lost nodes run (scenario lost-large-packets-are-found-before-a-failover).
         var isLostMemberStillHeard = state.Contacts.HasLostMember && !state.Contacts.HasSilentMember;
         if (isLostMemberStillHeard && IsCoordinatorAtBrokenLink()) return baseDelay + timing.Join;
 
-        // A restarted or lost member needs a new view without further delay. The same nodes fail to match the view only
-        // if one of them has a new incarnation.
+        // A restarted or lost member needs a new view without further delay. MatchesView compares nodes and
+        // incarnations, and has failed above. So if the nodes are the same, one of them has restarted.
         var hasRestartedMember = group == state.View?.Nodes;
         if (hasRestartedMember || state.Contacts.HasLostMember) return baseDelay;
 

@@ -11,15 +11,17 @@ namespace Ocf.Nodes;
 /// <remarks>
 /// An attempt is an electorate that some view has proposed. It is established once all members of that view have stored
 /// it. The target is the electorate that the members want next. A handover is an attempt by which leaving members pass
-/// the deciding vote to those that stay (the heirs). Outcomes are ordered from worst to best: <c>Lost</c>,
-/// <c>NeedsWitness</c>, <c>Won</c>.
+/// the deciding vote to those that stay (the heirs). A ruling is an outcome together with the rule that decided it.
+/// Outcomes are ordered from worst to best: <c>Lost</c>, <c>NeedsWitness</c>, <c>Won</c>.
 /// </remarks>
 internal sealed class ViewQuorum
 {
     private readonly View _view;
 
-    // The members' combined reports. Configured: the nodes that could be members. Known: the packed id of the newest
-    // view in which some member's log has caught up. Keepers: the members that have caught up on their present disks.
+    // The members' combined reports. These fields are used below:
+    // - Configured: the nodes that could be members.
+    // - Known: the packed id of the newest view in which some member's log has caught up.
+    // - Keepers: the members whose logs have caught up on their present disks.
     private readonly ViewElectorates _electorates;
     private readonly ClusterConfiguration _cluster;
 
@@ -64,8 +66,8 @@ internal sealed class ViewQuorum
             if (areAllNodesPresent) return QuorumVerdict.FromResult(isWon: true, DecidingRule.Majority);
 
             // A view founds a cluster if no member has data, and no earlier view has made an attempt.
-            var hasNoEarlierAttempt =
-                InForce is [{ IsMajorityOnly: true }] || _electorates.History.Attempts[^1].View == _view.Id.Packed;
+            var hasNoAttemptYet = InForce is [{ IsMajorityOnly: true }];
+            var hasNoEarlierAttempt = hasNoAttemptYet || _electorates.History.Attempts[^1].View == _view.Id.Packed;
             var isFounding = MembersWithData.IsEmpty && InForce[0].IsMajorityOnly && hasNoEarlierAttempt;
             var ruling = Decide(isFounding ? Members : MembersWithData);
             if (ruling.Outcome != QuorumOutcome.NeedsWitness) return ruling;
@@ -73,9 +75,9 @@ internal sealed class ViewQuorum
             // A view that directly follows a quorate view, and has all its members, needs no new vote.
             if (_electorates.Inherits) return QuorumVerdict.FromResult(isWon: true, DecidingRule.Witness);
 
-            // The witness refuses outdated members by comparing them with the views to which it has granted its vote.
-            // It has no grant for the view that made an attempt, so that comparison is made here: for each attempt that
-            // needs the witness, some member must have caught up in the view of that attempt or in a later one.
+            // Members with outdated logs must not get the witness's vote. The witness checks their logs against the
+            // views to which it has granted its vote, but it does not know the views that made attempts. So check those
+            // here: some member must have caught up in the view of each such attempt, or in a later view.
             var isUpToDate = AttemptsNeedingWitness.All(attempt => attempt.View <= _electorates.Known);
             return isUpToDate ? ruling : QuorumVerdict.FromResult(isWon: false, DecidingRule.Witness);
         }
@@ -94,9 +96,9 @@ internal sealed class ViewQuorum
     }
 
     /// <summary>
-    /// The vote request of a view that has won by a handover instead of by the witness; otherwise null. This view does
-    /// not need the vote. But once the witness has recorded it, the witness refuses a node that has left and has
-    /// forgotten the handover, for example because its disk was rolled back
+    /// The vote request of a view that has won by a handover instead of by the witness; otherwise null. The view asks
+    /// only so that the witness records the vote. A node that has left may forget its handover, for example because its
+    /// disk is rolled back, and with that record the witness refuses such a node
     /// (scenario a-reverted-node-gets-no-vote-after-its-handover).
     /// </summary>
     public VoteWanted? VoteRequestAfterHandover
@@ -144,8 +146,9 @@ internal sealed class ViewQuorum
         var attempt = new ElectorateAttempt(_view.Id.Packed, Number: 0, established);
         var history = new ElectorateHistory([attempt], _electorates.History.Informed).MarkEstablished(Members);
 
-        // The established electorate fulfils the target if it differs only by the enrolled witness, by having shrunk to
-        // the members, or by this view's handover. It then becomes the target, so that no further change is awaited.
+        // The established electorate may differ from the target and still fulfil it: it may add the enrolled witness's
+        // identity and address, have shrunk to the members, or be this view's handover. In these cases it replaces the
+        // target, so that no further change is awaited.
         var enrolledTarget = Target is null
             ? null
             : Target with { Identity = established.Identity, Address = established.Address };
@@ -157,8 +160,8 @@ internal sealed class ViewQuorum
     }
 
     /// <summary>
-    /// Returns the worst ruling of the electorates in force. Among equal outcomes, the one that was decided latest in
-    /// the chain of rules is returned.
+    /// Returns the worst ruling of the electorates in force. The rules that can decide are tried in the order of their
+    /// enum values. Among equal outcomes, the ruling that needed the latest rule is returned.
     /// </summary>
     public QuorumVerdict Decide(NodeSet nodes) => InForce.Select(electorate => electorate.Decide(nodes, _cluster))
         .MinBy(ruling => (ruling.Outcome, -(int)ruling.Rule));

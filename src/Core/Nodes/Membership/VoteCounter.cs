@@ -28,12 +28,13 @@ internal readonly record struct VoteCounter(
         {
             if (Zones.Count == 0) return Votes.IsMajority(nodes);
 
-            // Weighing gives 1 for a majority, 0 for a tie, and -1 for a minority.
+            // Weigh returns 1 for a majority, 0 for a tie, and -1 for a minority.
             var allNodes = NodeSet.FirstNodes(NodeSet.Capacity);
             return ZoneTree.Weigh(Zones, allNodes, nodes, Votes.SumOf) > 0;
         }
 
-        if (QuorateMembers is { } winners && nodes.Contains(winners)) return true;
+        // Nodes that include a whole view with quorum have quorum too. Others need a majority in every electorate.
+        if (QuorateMembers is { } quorateMembers && nodes.Contains(quorateMembers)) return true;
         for (var i = 0; i < Quorum.InForce.Count; i++)
             if (Quorum.InForce[i].CompareToHalf(nodes) <= 0)
                 return false;
@@ -41,8 +42,9 @@ internal readonly record struct VoteCounter(
     }
 
     /// <summary>
-    /// Returns a rank that is higher for nodes that are more likely to have quorum, or zero if their votes alone decide
-    /// that.
+    /// Returns a rank that is higher for nodes that are more likely to have quorum. With electorates, the rank is the
+    /// predicted outcome. With zones, it is 1 for a quorum and otherwise 0. With neither it is always 0, because the
+    /// number of votes alone decides.
     /// </summary>
     public int RankQuorumChance(NodeSet nodes)
     {

@@ -5,13 +5,15 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Tracks which set of votes decides a view's quorum (paper 4.2.4). All members must count alike, so each proposal
-/// names its votes. A node that has applied new votes still agrees to the old ones until a view has the new ones.
-/// Otherwise a slow node would delay the view after a crash (scenario a-crash-while-votes-change-costs-no-quorum).
+/// names its set. A node that has applied a configuration with new votes still accepts proposals with the old votes,
+/// until a view with the new votes is installed. Otherwise, if a node crashed during the change, the next view would
+/// have to wait for the slowest node to apply it (scenario a-crash-while-votes-change-costs-no-quorum).
 /// </summary>
 /// <remarks>
-/// The old and the new votes cannot give quorum to two disjoint partitions (<see cref="VoteChange.CanSplit"/>). A third
-/// set is refused until a view with quorum has the second, and the members of that view never agree to the first again.
-/// Adding or removing a node is such a change too, and a view contains only nodes that its votes know.
+/// Two sets may be in use at once, because a change is allowed only if its old and new votes cannot give quorum to two
+/// disjoint partitions (<see cref="VoteChange.CanSplit"/>). A further change is refused until a view with quorum has
+/// the new votes, and the members of that view never accept the old votes again. Adding or removing a node changes the
+/// votes too, and a view contains only nodes that are listed in its set of votes.
 /// <para>
 /// New votes pass through three stages: they are pending after <see cref="ApplyConfiguration"/>, promised after
 /// <see cref="RecordPromise"/>, and in force after <see cref="InstallPromised"/>. Proposals name votes by their hash.
@@ -27,8 +29,8 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
     // The votes of the last proposal that this node promised; null before the first promise of this incarnation.
     private VoteSet? _promised;
 
-    // Votes that were applied and replaced before the first promise of this incarnation. The members may still have
-    // them in force, as this node would if it had started a moment later. Cleared when the first view is installed.
+    // Pending votes that newer ones replaced before this node's first promise. The other members may have these votes
+    // in force, so a starting node must still accept proposals with them. Cleared when the first view is installed.
     private VoteSet? _skipped;
 
     // Whether the installed view uses two-node.
@@ -53,7 +55,8 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
     {
         Invariant.That(next.MemberNodes.Overlaps(_inForce.Members), next.MemberNodes, _inForce.Members);
         var hash = VoteChange.HashOf(next);
-        if (_promised is null && _pending is { } replaced && replaced.Hash != hash) _skipped = replaced;
+        var isBeforeFirstPromise = _promised is null;
+        if (isBeforeFirstPromise && _pending is { } replaced && replaced.Hash != hash) _skipped = replaced;
         var changesVotes = hash != _inForce.Hash;
         _pending = changesVotes ? new VoteSet(next, hash) : null;
         if (!changesVotes) _inForce = new VoteSet(next, hash);
@@ -71,7 +74,8 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
         var isOnlyNode = peers.IsEmpty && _inForce.Members.Count == 1;
         if (isOnlyNode && !new Votes(next.Configuration.Nodes).IsMajority(_inForce.Members)) return false;
 
-        // A peer has applied the votes if its last heartbeat shows the same vital settings, which include the votes.
+        // A heartbeat carries a hash of its sender's settings. A peer has applied the votes if that hash agrees on the
+        // "vital" settings, which include the votes.
         var settings = SettingList.Of(next.Configuration).Hash;
         foreach (var peer in peers)
         {

@@ -81,13 +81,14 @@ internal sealed class Authority(ClusterConfiguration configuration)
                 if (decided.View.Id != _lastDecision?.View.Id) Quorum = ViewQuorum.ForView(decided.View, configuration);
                 _lastDecision = decided;
                 _absentNodes.OnView(decided.View);
+                // Drop the nodes that have returned in this view.
                 _nodesWithoutDaemon &= _absentNodes.Current.WithoutDaemon;
                 break;
             case NodesKnownOff report:
                 _absentNodes.OnReport(report);
                 // A leaving node of a pair ignores new proof that its peer is off, and so does not gain the authority.
-                // The peer may already know that this node has left. When it returns, it would then continue alone,
-                // without whatever this node had committed in the meantime. So the set may only shrink here.
+                // If n1 is leaving, n2 may already know that n1 has left. After a restart n2 would then continue alone,
+                // and lack whatever n1 had committed in the meantime. So the set may only shrink here.
                 var ignoresNewProof = IsLeaving && PairRules.SurvivorCommitsAlone(configuration);
                 _nodesWithoutDaemon = ignoresNewProof
                     ? _nodesWithoutDaemon & _absentNodes.Current.WithoutDaemon

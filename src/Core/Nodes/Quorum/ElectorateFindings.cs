@@ -70,9 +70,11 @@ internal static class ElectorateFindings
     /// <summary>Warns if the members have quorum now, but would lack it under the configured rules.</summary>
     private static IEnumerable<Finding> ExplainQuorum(ViewQuorum quorum)
     {
+        // The target is the electorate that the cluster file asks for. It is unreachable if the members lose under it.
         var wouldLoseUnderTarget = quorum is { Target: not null, ReachableTarget: null };
         if (!wouldLoseUnderTarget) return [];
-        if (quorum.InForce is [{ HandedOverIn: not 0 }]) return [QuorumByHandover.Of()];
+        var isOnlyHandoverInForce = quorum.InForce is [{ HandedOverIn: not 0 }];
+        if (isOnlyHandoverInForce) return [QuorumByHandover.Of()];
         return [RulesPending.Of()];
     }
 
@@ -83,7 +85,8 @@ internal static class ElectorateFindings
         if (denying is null) return [];
         var rule = denying.Decide(view.Nodes, cluster).Rule;
 
-        // Weighing gives 1 for a majority, 0 for a tie, and -1 for a minority.
+        // In a handover, nodes that shut down pass the deciding vote to the nodes that stay. That explains the loss if
+        // the view is in a tie (CompareToHalf returns 0), or if the witness would decide every view.
         var isDueToHandover =
             denying.HandedOverIn != 0
                 && (denying.Witness == WitnessScope.All || denying.CompareToHalf(view.Nodes) == 0);
@@ -94,8 +97,12 @@ internal static class ElectorateFindings
             DecidingRule.AutoTieBreaker => [TieLost.Of(FormatNames(denying.TieBreaker))],
             DecidingRule.PlugIn => [TieLostByPlugIn.Of(denying.PlugIn)],
             DecidingRule.Witness => [WitnessNotEnrolled.Of()],
+
+            // The voters differ from the configured ones, because they have shrunk to the nodes that last had quorum.
             DecidingRule.Majority when denying.Voters != Electorate.CreateMajorityOnly(cluster).Voters =>
                 [LastVotersAbsent.Of(FormatNames(denying.Voters))],
+
+            // The view has at least half of the votes under the configured rules, but those are not yet in force.
             DecidingRule.Majority when denying.IsMajorityOnly && quorum.Target?.CompareToHalf(view.Nodes) >= 0 =>
                 [PlainMajorityNeeded.Of()],
             _ => [],

@@ -7,6 +7,10 @@ namespace Ocf.Nodes;
 /// Produces the warnings that tell the operator what remains to be done after a recovery, a restore, or the loss of
 /// disks.
 /// </summary>
+/// <remarks>
+/// A rival is a node with an unrelated history of this cluster. <c>Started.Generation</c> is null unless the cluster
+/// has been recovered or restored. <c>FindingKind.Of</c> creates a finding, and fills in the placeholders of its text.
+/// </remarks>
 /// <param name="Decision">The last quorum decision; null before the first.</param>
 /// <param name="MustNotFoundCluster">True if all members have new disks, and must not found a cluster.</param>
 /// <param name="MayHaveLostWrites">
@@ -76,7 +80,12 @@ internal readonly record struct HistoryFindings(
         if (!Started.StoodDownFor.IsEmpty) return [StoodDownForRival.Of(FormatNames(Started.StoodDownFor))];
         if (Decision is null) return fallback;
         if (Decision.Quorate)
-            return [.. CollectForQuorateView(Decision.View), .. Started.Generation is null ? fallback : []];
+        {
+            // After a recovery or a restore, the findings about the history replace the fallback.
+            var otherFindings = Started.Generation is null ? fallback : [];
+            return [.. CollectForQuorateView(Decision.View), .. otherFindings];
+        }
+
         return ExplainMissingQuorum(Decision.View) is { } finding ? [finding] : fallback;
     }
 
@@ -85,6 +94,8 @@ internal readonly record struct HistoryFindings(
         if (!Rivals.Serving.IsEmpty) yield return RivalServes.Of(FormatNames(Rivals.Serving));
         if (MayHaveLostWrites) yield return ChangesLost.Of(FormatNames(view.Newcomers));
         if (Started.Generation is not { } generation) yield break;
+
+        // A recovery takes the votes from the lost nodes. One that has rejoined needs its vote back.
         foreach (var node in view.Nodes - generation.Founders)
             if (Cluster.Nodes[node.Index] is { Votes: 0, Name: var name })
                 yield return VoteMissing.About(name);
@@ -99,6 +110,8 @@ internal readonly record struct HistoryFindings(
                 : "start all nodes; or stop these, and delete their data directories and the file *.revision beside "
                     + "each cluster file");
         if (!view.WentBack.IsEmpty) return RolledBack.Of(FormatNames(view.WentBack));
+
+        // After a recovery or a restore, quorum needs the view's required nodes, or all nodes if no member has data.
         var areAllNew = view.Newcomers == view.Nodes;
         var required = areAllNew ? Cluster.MemberNodes : view.Required;
         var awaited = required - view.Nodes;

@@ -207,6 +207,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         switch (input.Event)
         {
             case Started started:
+                // Keep the facts about the start, but not the stored records, which this component does not read.
                 _started = started with { Records = [] };
                 break;
             case RivalsChanged rivals:
@@ -327,13 +328,14 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
 
     /// <summary>
     /// Applies new quorum options. If they turn wait-for-all on, a node that has already had a view does not start to
-    /// wait. A node without a view does, because it has merely started with an outdated file. If it did not wait, it
-    /// would announce <c>AllSeen</c> and so end the wait of all others.
+    /// wait. A node without a view does start to wait, because it has just started, only with an outdated cluster file.
+    /// If it did not wait, it would announce <c>AllSeen</c> and so end the wait of all others.
     /// </summary>
     private void ApplyOptions(QuorumOptions options)
     {
         _waitForAll = PairRules.NeedsWaitForAll(options) || options.WaitForAll || _rule is TwoNodeRule;
-        IsWaiting = _waitForAll && (IsWaiting || (View is null && options.WaitForAll));
+        var startsWaiting = View is null && options.WaitForAll;
+        IsWaiting = _waitForAll && (IsWaiting || startsWaiting);
     }
 
     /// <summary>Evaluates a new view's electorates, and prepares the request for any witness vote it needs.</summary>
@@ -344,11 +346,14 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         _unsentVoteRequest = Quorum?.VoteRequest;
         _missingVotes.Clear();
         _missingVotes.AddRange(_unsentVoteRequest?.Identities ?? []);
+
+        // A view that has won by a handover needs no vote, but still asks so that the witness records it.
         _unsentVoteRequest ??= Quorum?.VoteRequestAfterHandover;
 
         // A node that has had quorum until now has every write. Otherwise, if the members with new disks are a quorum
         // by themselves, the last writes may have been only on their lost disks.
-        _mayHaveLostWrites = !IsQuorate && view.Level >= FeatureLevel.NewDisks && view.Newcomers != view.Nodes
+        var hasMemberWithData = view.Newcomers != view.Nodes;
+        _mayHaveLostWrites = !IsQuorate && view.Level >= FeatureLevel.NewDisks && hasMemberWithData
             && WinsWithoutWitness(view.Newcomers);
 
         // In a pair any node with a new disk is a quorum by itself. Only its peer knows whether the cluster has had
@@ -403,8 +408,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     {
         if (view.Id == _allSeenIn) return true;
 
-        // Known-off nodes end the wait only with enough votes. Fewer members may believe a node to be off that has
-        // worked since.
+        // Known-off nodes end the wait only in a view with enough votes. A smaller view may have outdated knowledge,
+        // and believe a node to be off although that node has restarted and worked since.
         return hasAllVotes && (MayStartAlone(view) || AreAllNodesPresentOrOff(view));
     }
 
@@ -444,10 +449,10 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     }
 
     /// <summary>
-    /// Returns the members whose votes count. A member whose disk was replaced does not know which views it was in.
-    /// With its vote, nodes that remember too little could believe a node to be off that has worked since. All members
-    /// count if all are new and have no evidence of the cluster, which is then starting for the first time, or if no
-    /// node is missing.
+    /// Returns the members whose votes count: normally only the members with data. A member whose disk was replaced has
+    /// forgotten its views, so a quorum that relied on its vote could believe a node to be off that has worked since.
+    /// All members count in two cases: the cluster is being founded (no member has data, and there was no recovery or
+    /// restore), or no configured node is missing.
     /// </summary>
     private NodeSet GetVoters(View view)
     {

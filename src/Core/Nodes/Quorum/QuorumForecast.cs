@@ -21,10 +21,13 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Membe
     public static bool IsLostByChange(
         ClusterConfiguration current, ClusterConfiguration next, ViewQuorum? rules, NodeSet present)
     {
-        var staying = current.MemberNodes & next.MemberNodes;
-        var members = staying & present;
+        var stayingNodes = current.MemberNodes & next.MemberNodes;
+        var members = stayingNodes & present;
         var newestElectorate = rules?.InForce[^1] ?? Electorate.CreateMajorityOnly(next);
-        if (members == staying) return false;
+        var isNoNodeMissing = members == stayingNodes;
+        if (isNoNodeMissing) return false;
+
+        // The members must win both under the electorate that they have, and under the one that replaces it.
         if (newestElectorate.Decide(members, current).IsLost) return true;
         var successor = Electorate.FromConfiguration(next, members).AsSuccessorOf(newestElectorate, members);
         return successor.Decide(members, next).IsLost;
@@ -40,7 +43,10 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Membe
             ?? (Electorate.FromConfiguration(cluster, cluster.MemberNodes) with { Identity = 1 })
                 .Decide(nodes, cluster);
         if (ruling.Outcome == QuorumOutcome.Won) return true;
-        return !ruling.IsLost && MembersReachingWitness?.Overlaps(nodes) != false;
+        if (ruling.IsLost) return false;
+
+        // The witness decides, so one of the nodes must reach it.
+        return MembersReachingWitness is not { } reachingWitness || reachingWitness.Overlaps(nodes);
     }
 
     /// <summary>

@@ -20,6 +20,8 @@ internal readonly record struct Standings(ViewId View, NodeSet Off, NodeSet Fenc
     public Standings CarryOver(View? previous, View next)
     {
         var present = next.Nodes | next.Remotes;
+
+        // A node has returned if it is present, or if the members have seen another incarnation of it in between.
         var returned =
             WithoutDaemon.Where(node => present.Contains(node) || next.LastLifeOf(node) != previous?.LastLifeOf(node));
         return new Standings(next.Id, Off - returned, Fenced - returned, Ended - returned);
@@ -33,6 +35,7 @@ internal readonly record struct Standings(ViewId View, NodeSet Off, NodeSet Fenc
 internal sealed class AbsentNodeTracker
 {
     private View? _view;
+    // The previous view's standings that still hold. They apply until fencing reports on the current view.
     private Standings _carriedOver;
     private Standings _report;
 
@@ -58,6 +61,11 @@ internal sealed class AbsentNodeTracker
     /// <summary>
     /// Stores a report from fencing. A plug-in's report names no view, and applies to the current one.
     /// </summary>
-    public void OnReport(NodesKnownOff report) => OnReport(new Standings(
-        report.View ?? Current.View, report.Nodes - report.Ended, report.Fenced, report.Nodes & report.Ended));
+    public void OnReport(NodesKnownOff report)
+    {
+        // The event's Nodes include the detached nodes, which Standings keeps apart from the nodes that are off.
+        var off = report.Nodes - report.Ended;
+        var detached = report.Nodes & report.Ended;
+        OnReport(new Standings(report.View ?? Current.View, off, report.Fenced, detached));
+    }
 }

@@ -24,6 +24,7 @@ internal sealed class WitnessVoteWait
         }
         else if (hadQuorum)
         {
+            // Quorum has just ended. In later views hadQuorum is false, so they leave the running wait as it is.
             _startedInView = view;
             effects.After(witness.Timeout, new VoteOverdue(view));
         }

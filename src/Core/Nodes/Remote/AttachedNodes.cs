@@ -91,7 +91,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 break;
         }
 
-        // The last request must be updated even after the last remote node was removed from the configuration.
+        // A cluster without remote nodes needs no request. But if the last remote node has just been removed, the
+        // previous request still names it, and must be updated.
         if (_connectivity is { } connectivity && !(configuration.RemoteNodes | _lastRequest.Nodes).IsEmpty)
             UpdateRequest(input.Now, connectivity, effects);
     }
@@ -215,8 +216,9 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
 
     /// <summary>
     /// Returns the current view if it has no quorum, this node coordinates it, and one of its remote nodes is
-    /// unreachable. Half of a pair lists remote nodes before it has quorum. One that is gone must leave that view too,
-    /// or it could never count as off (scenario a-pair-meets-after-an-interrupted-removal-of-a-remote-node).
+    /// unreachable; otherwise null. Half of a two-node cluster lists remote nodes in its view even before it has
+    /// quorum. A lost remote node must be dropped from such a view too, because a listed node never counts as off
+    /// (scenario a-pair-meets-after-an-interrupted-removal-of-a-remote-node).
     /// </summary>
     private View? FindViewWithLostRemote(Connectivity connectivity) =>
         _lastDecision is { Quorate: false, View: var view } && view.Coordinator == self

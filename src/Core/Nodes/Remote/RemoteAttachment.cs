@@ -85,8 +85,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private ViewId LastViewId { get; set; }
 
     /// <summary>
-    /// How long this node waits for a new coordinator before it gives up quorum. The members may need several views,
-    /// and a witness's vote, after losing theirs.
+    /// How long this node waits for a new coordinator before it gives up quorum. After losing their coordinator, the
+    /// members may need two views, each with a grace period (<c>Patience</c>) and an agreement, and a witness's vote.
     /// </summary>
     private TimeSpan DetachTimeout => 2 * configuration.Timing.Patience + 2 * configuration.Timing.Consensus
         + (configuration.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
@@ -147,7 +147,10 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         CheckCoordinator(forcesNewView: View?.Level < FeatureLevel.ChangesInView, effects);
     }
 
-    /// <summary>Makes a test write, by which liveness measures the disk. The answer is held until it is done.</summary>
+    /// <summary>
+    /// Makes a test write, by which the liveness component measures the disk. <c>DiskAnswered</c> is delivered only
+    /// once that write is on disk.
+    /// </summary>
     private void OnDiskAsked(Effects effects)
     {
         if (_level >= FeatureLevel.RemoteNodes) effects.Write(new AttachedRecord(_level));
@@ -201,7 +204,9 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         LastViewId = view.Id;
         _isDetachTimerRunning = false;
         _level = Math.Max(_level, view.Level);
-        // Write for every view, so that a node with a stalled disk fails to report and is dropped instead of awaited.
+
+        // Write the record even if it is unchanged, because the confirmation below waits for the write. A node with a
+        // stalled disk then never confirms the view, and the coordinator drops it instead of waiting for it.
         effects.Write(new AttachedRecord(_level));
         PublishBeacon(needsNewView: false, effects);
         effects.Raise(new ViewInstalled(view.WithRemotes()));

@@ -15,8 +15,8 @@ namespace Ocf.Nodes;
 internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
 {
     /// <summary>
-    /// The minimum time between two handovers by one node, in tokens. A node cannot know whom a remote node hears if it
-    /// does not hear that node, so members could hand over to each other in a cycle
+    /// The minimum time between two handovers by one node, in tokens. A member that does not hear a remote node must
+    /// guess which members that node hears. With wrong guesses, members could hand over to each other forever
     /// (scenario hand-overs-for-deaf-remote-nodes-come-to-an-end).
     /// </summary>
     private const int TokensBetweenHandovers = 60;
@@ -45,10 +45,14 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
             return NodeSet.Empty;
         }
 
-        var isTooSoon = _betterMemberSince is null && now < _nextHandoverAt;
-        if (isTooSoon) return NodeSet.Empty;
-        if (_betterMemberSince is null) effects.After(configuration.Timing.Token, LookDue.Instance);
-        _betterMemberSince ??= now;
+        if (_betterMemberSince is null)
+        {
+            // Begin the wait of one token, unless the last handover was too recent.
+            if (now < _nextHandoverAt) return NodeSet.Empty;
+            effects.After(configuration.Timing.Token, LookDue.Instance);
+            _betterMemberSince = now;
+        }
+
         if (now - _betterMemberSince.Value < configuration.Timing.Token) return NodeSet.Empty;
         _nextHandoverAt = now + new TimeSpan(TokensBetweenHandovers * configuration.Timing.Token.Ticks);
 

@@ -22,8 +22,11 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
         var attachedToRival = NodeSet.Empty;
         foreach (var node in remotes)
         {
+            // Said holds each node's last heartbeat. Its Beacon is the id of the node's view, with the flag Spent set
+            // if the node wants a new view. Such a node is free for either half to attach.
             var heartbeat = connectivity.Said[node.Index];
-            var worksForRival = (heartbeat.Beacon & ViewId.Spent) == 0 && IsInRivalView(heartbeat, view);
+            var wantsNewView = (heartbeat.Beacon & ViewId.Spent) != 0;
+            var worksForRival = !wantsNewView && IsInRivalView(heartbeat, view);
 
             // A node that is in this view and reports an older one is about to accept this view.
             var isAboutToAccept = view.Remotes.Contains(node) && !HasNewerRivalView(heartbeat, view);
@@ -41,7 +44,10 @@ internal sealed class RivalAttachments(ClusterConfiguration configuration)
         !_authority.ExcludesRivals && IsInRivalView(heartbeat, view)
             && ViewId.FromPacked(heartbeat.Beacon).CompareTo(view.Id) > 0;
 
-    /// <summary>Whether the heartbeat reports a view that was founded by a node outside the given view.</summary>
+    /// <summary>
+    /// Whether the heartbeat reports a view that was proposed by a node outside the given view. Epoch zero means that
+    /// the sender has no view.
+    /// </summary>
     private static bool IsInRivalView(Heartbeat heartbeat, View view) =>
         ViewId.FromPacked(heartbeat.Beacon) is { Epoch: > 0, Founder: var founder } && !view.Contains(founder);
 }

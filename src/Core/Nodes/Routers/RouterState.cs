@@ -34,12 +34,13 @@ internal sealed class RouterState(string address, Instant lastReplyAt)
     /// <summary>How many pings in a row the router must miss to count as dead.</summary>
     public int MissesUntilDead { get; set; } = MinMissesUntilDead;
 
+    // Capped, because MissesUntilDead may have been lowered since the misses were counted.
     private int MissedInRow => Math.Min(_missedInRow, MissesUntilDead);
 
     /// <summary>Records a new ping. The previous one counts as missed if it is still unanswered.</summary>
     public void OnPingSent(Instant now, long id)
     {
-        Invariant.That(!(_pendingPing?.Id >= id));
+        Invariant.That(_pendingPing is null || _pendingPing.Value.Id < id);
         if (_pendingPing is not null) RecordResult(isAnswered: false);
         _pendingPing = (id, now);
     }
@@ -64,7 +65,7 @@ internal sealed class RouterState(string address, Instant lastReplyAt)
         Condition,
         Silence: now - lastReplyAt,
         Suspicion: 100 * MissedInRow / MissesUntilDead,
-        // Shifts the older pings out.
+        // Count the misses among the last WindowLength pings, by shifting the older bits out of the 32-bit word.
         Missed: BitOperations.PopCount(_missedBits << (32 - HeartbeatHistory.WindowLength)),
         IsPortClosed: false,
         IsLossy: false,
@@ -85,10 +86,16 @@ internal sealed class RouterState(string address, Instant lastReplyAt)
         Condition = Condition switch
         {
             _ when MissedInRow == MissesUntilDead => PeerCondition.Dead,
+
+            // A router that has never answered is dead after the minimum number of misses.
             PeerCondition.Unknown when MissedInRow == MinMissesUntilDead => PeerCondition.Dead,
+
+            // A dead router must answer several pings in a row before it is alive again.
             PeerCondition.Dead when !isAnswered => PeerCondition.Dead,
             PeerCondition.Dead or PeerCondition.Returning when answeredInRow < RepliesUntilAlive =>
                 PeerCondition.Returning,
+
+            // Otherwise one reply makes a router alive, and two misses in a row make it suspect.
             _ when isAnswered => PeerCondition.Alive,
             PeerCondition.Alive when MissedInRow > 1 => PeerCondition.Suspect,
             _ => Condition,

@@ -36,6 +36,7 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         Commands = [typeof(CallEnded)],
     };
 
+    // The calls of the clients that have subscribed to changes of the routers' conditions.
     private readonly SortedSet<ClientCall> _watchers = [];
     private RouterState[] _routers = [];
     private long _lastPingId;
@@ -112,8 +113,10 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
             [.. addresses.Select(address => Array.Find(_routers, old => old.Address == address) ?? new(address, now))];
 
         // A router counts as dead only after more pings than fit in the token timeout. Otherwise an outage that a long
-        // token tolerates would still move the resources that depend on the routers.
-        var pingsToOutlastToken = (timing.Token.Ticks - 1) / PingInterval.Ticks + 2;
+        // token tolerates would still move the resources that depend on the routers. With fast detection, only the
+        // minimum number of misses applies.
+        var pingsInTokenRoundedUp = (timing.Token.Ticks - 1) / PingInterval.Ticks + 1;
+        var pingsToOutlastToken = pingsInTokenRoundedUp + 1;
         var missesPerToken = timing.UsesFastDetection ? 0 : (int)Math.Min(pingsToOutlastToken, MaxPingsInToken);
         foreach (var router in _routers)
             router.MissesUntilDead = Math.Max(RouterState.MinMissesUntilDead, missesPerToken);
@@ -134,6 +137,8 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
 
         _isTimerSet = _routers.Length > 0;
         if (_isTimerSet) effects.After(PingInterval, new PingsDue());
+
+        // Report the count only once every router has been judged. Null means that no routers are configured.
         if (_routers.Any(router => router.Condition == PeerCondition.Unknown)) return;
         int? reachableCount = _routers.Length > 0 ? _routers.Count(router => router.IsReachable) : null;
         effects.Raise(new RoutersCounted(reachableCount));

@@ -18,8 +18,8 @@ public enum LeaveStep
     Completed,
 
     /// <summary>
-    /// A client has vetoed, and the node stays. Also sent if another member was lost while it was asking whether it may
-    /// leave.
+    /// The leave is called off, because a client has vetoed it. Also sent if another member, which was asking whether
+    /// it may leave, is lost before the answer.
     /// </summary>
     Aborted,
 }
@@ -53,10 +53,10 @@ public sealed partial record LeaveStepTold(LeaveStep Step, ulong Number, [Max(Me
 /// Reports that the client has finished a step. Answered with the current step of the client's node. A late report is
 /// ignored.
 /// </summary>
-/// <param name="Watch">The number of the call of <see cref="WatchLeave"/> on this connection.</param>
-/// <param name="Number">The number of the step.</param>
+/// <param name="Watch">Identifies the subscription: the call number of the client's <see cref="WatchLeave"/>.</param>
+/// <param name="Number">Identifies the finished step: the <see cref="LeaveStepTold.Number"/> that announced it.</param>
 /// <param name="Veto">Why the node must stay; empty if it may leave. It counts only in the step Validate.</param>
-/// <param name="Node">The node named in the step.</param>
+/// <param name="Node">The other member that is to leave; empty for the node of the client.</param>
 [Wire(35, 2), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record FinishLeaveStep(
@@ -71,9 +71,9 @@ public sealed partial record FinishLeaveStep(
 /// <summary>
 /// Sent between members: reports how the sender's clients have answered the receiver's intention to leave.
 /// </summary>
-/// <param name="IsWatched">True if some client of the sender wants to be asked.</param>
-/// <param name="Program">The name of a client that vetoes, or else of one that has yet to reply.</param>
-/// <param name="Finished">The number of the step with which all clients are done, or which one has vetoed.</param>
+/// <param name="IsWatched">True if some client of the sender wants to be asked before the receiver leaves.</param>
+/// <param name="Program">The name of a client that vetoes, or else of a client that has yet to reply.</param>
+/// <param name="Finished">The number of the step that all clients have finished, or that a client has vetoed.</param>
 [Wire(35, 3), Since(FeatureLevel.LeaveWatches)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record LeaveWatched(
