@@ -37,6 +37,7 @@ internal sealed class FaultMixReader(VerbParseContext reading)
         return mix;
     }
 
+    /// <summary>Returns the mix <c>operators</c>: the safe operator commands, except <c>reconfigure</c>.</summary>
     private ChaosShare[] GetOperatorMix() =>
     [
         .. from verb in reading.Context.Verbs.Kinds
@@ -46,6 +47,7 @@ internal sealed class FaultMixReader(VerbParseContext reading)
            select new ChaosShare(kind, kind.Weight),
     ];
 
+    /// <summary>Adds the named kind to the mix. A null <paramref name="weight"/> selects the kind's default.</summary>
     private void AddKind(List<ChaosShare> mix, YamlScalar name, YamlNode? weight)
     {
         if (_kinds.FirstOrDefault(each => each.Name == name.Value) is not { } kind)

@@ -7,8 +7,8 @@ internal sealed record FenceByOperator(NodeSelector Nodes) : DirectVerb
         "fence", VerbFamily.Operator,
         """
         description: >-
-          An operator has the nodes fenced, through another node with quorum. They are switched on at the end of
-          for, but not before the command is answered.
+          An operator has the nodes fenced, through another node with quorum. They are switched on when the step's
+          'for' time ends, but not before the command is answered.
         $ref: "#/definitions/nodes"
         examples:
           - n2

@@ -17,8 +17,8 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis,
         "fence-confirm", VerbFamily.Operator,
         """
         description: >-
-          An operator confirms that the nodes are off, as soon as a node with quorum has lost them; after a minute
-          at the latest. They are switched on at the end of for.
+          An operator confirms that the nodes are off, as soon as a node with quorum has lost them, or after a minute
+          at the latest. They are switched on when the step's 'for' time ends.
         anyOf:
           - {$ref: "#/definitions/nodes"}
           - type: object
@@ -62,7 +62,7 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis Basis,
 
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver)
     {
-        // An operator who checks first confirms only machines that are off. The other two cases are about running ones.
+        // An operator who checks first confirms only machines that are off. 'power-off' and 'lie' act on running ones.
         var isChecking = Basis == ConfirmationBasis.Check;
         var nodes = isChecking ? resolver.ResolveUnpowered(Nodes) : resolver.ResolvePowered(Nodes);
         return [this with { Nodes = nodes }];

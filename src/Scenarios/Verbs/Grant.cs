@@ -14,7 +14,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
     internal static VerbKind Definition { get; } = new(
         "grant", VerbFamily.Operator,
         """
-        description: An operator grants the cluster a ticket, and takes it back at the end of for.
+        description: An operator grants the cluster a ticket, and revokes it when the step's 'for' time ends.
         type: object
         required: [ticket]
         additionalProperties: false
@@ -60,7 +60,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         return () =>
         {
             stage.Injector.OperatorIntent.PendingGrants.Remove(Ticket);
-            // Undoing a swarm's grant must not revoke a ticket that another step has granted for longer.
+            // A grant that names no node, as in a swarm, leaves the ticket granted while another step's grant lasts.
             if (!IsAnywhere || !stage.Injector.OperatorIntent.PendingGrants.Contains(Ticket))
                 SetTicketState(stage, state: null);
         };
@@ -82,14 +82,18 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
             AttributeName.Granted => ($"ticket grant {Ticket}", $"grants the ticket {Ticket}"),
             _ => ($"ticket standby {Ticket}", $"puts the ticket {Ticket} in standby"),
         };
+
+        // An arbitrated ticket is leased from arbiters. Any other ticket is only an attribute of the cluster.
         if (stage.Cluster.FindArbitratedTicket(Ticket) is not null)
         {
-            // Revoking an arbitrated ticket is as clean as a standby, so it serves for both.
+            // An arbitrated ticket has no standby state. Revoking it stops its resources just as cleanly.
             var change = new ChangeTicket(Ticket, state == AttributeName.Granted, IsForced: false);
             var lease = new LeaseCommand(stage, command, change);
             stage.Report(Kind.Name, node: null, $"an operator {text}");
             if (IsAnywhere) lease.Send(targetNode: null);
-            else foreach (var node in stage.GetTargets(Nodes, command)) lease.Send(node);
+            else
+                foreach (var node in stage.GetTargets(Nodes, command))
+                    lease.Send(node);
             return;
         }
 

@@ -52,7 +52,8 @@ internal static class GroupChangeYaml
     {
         if (cloneMax > 0 && group.CloneOptions is null) return "is no clone, so it takes no 'clone-max'";
         var memberIds = group.Members.Select(each => each.Id).ToList();
-        var hasUnknownOrRepeated = members.Intersect(memberIds).Count() < members.Length;
+        var distinctKnownCount = members.Intersect(memberIds).Count();
+        var hasUnknownOrRepeated = distinctKnownCount < members.Length;
         return hasUnknownOrRepeated ? $"has the members {string.Join(", ", memberIds)}; name each at most once" : null;
     }
 }

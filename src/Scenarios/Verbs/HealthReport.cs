@@ -21,17 +21,17 @@ internal sealed record HealthReport(int Resource, NodeSelector Nodes, ResourceHe
         required: [resource, node]
         additionalProperties: false
         properties:
-          resource: {$ref: "#/definitions/id", description: A resource whose watch takes reports.}
+          resource: {$ref: "#/definitions/id", description: A resource whose 'watch' accepts health reports.}
           node: {$ref: "#/definitions/nodes", description: The nodes of the clients.}
           health:
             enum: [ok, degraded, failed, failed-here]
             default: failed
-            description: How the resource is.
+            description: The health that the client reports.
             enumDescriptions:
-              - It works.
-              - It works badly. Nothing is recovered.
-              - It is recovered as after a failed monitor.
-              - It is recovered on another node.
+              - The resource works.
+              - The resource works badly, and the cluster does not recover it.
+              - The resource has failed, and the cluster recovers it as after a failed monitor.
+              - The resource has failed on this node, and the cluster recovers it on another.
         examples:
           - {resource: vip, node: owner(vip), health: degraded}
         """,

@@ -71,6 +71,7 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
             }
 
             stage.Injector.Kill(node, "is killed");
+            // Resolve has drawn a fixed downtime from the distribution, which First holds.
             if (DownFor is { } down) stage.Schedule(down.First, () => stage.Injector.Start(node));
         }
 

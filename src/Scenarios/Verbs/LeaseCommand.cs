@@ -16,6 +16,7 @@ internal sealed class LeaseCommand(IScenarioHost stage, string command, ChangeTi
     private readonly Func<bool> _isNewest =
         stage.Injector.OperatorIntent.RecordChangeRequest($"lease/{request.Ticket}");
 
+    /// <summary>Sends the command, and adds it to the timeline if it finally fails.</summary>
     /// <param name="targetNode">
     /// The node to ask once. Null asks any member with quorum, and retries every second until success or the retry
     /// limit.
@@ -34,8 +35,8 @@ internal sealed class LeaseCommand(IScenarioHost stage, string command, ChangeTi
                 stage.Schedule(TimeSpan.FromSeconds(1), () => Send(targetNode, retriesLeft - 1));
             else if (answer is OrderAnswered { Outcome: OperatorOutcome.Refused, Why: var why })
                 stage.Report(node: null, CommandTimelineEntries.NoEffect(command, why));
-            else stage.Report(
-                node: null, CommandTimelineEntries.InDoubt(command, "the arbiters have not confirmed it"));
+            else
+                stage.Report(node: null, CommandTimelineEntries.InDoubt(command, "the arbiters have not confirmed it"));
         }
     }
 }

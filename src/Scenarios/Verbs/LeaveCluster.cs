@@ -14,7 +14,7 @@ internal sealed record LeaveCluster(NodeSelector Nodes) : DirectVerb
         """
         description: >-
           An operator has the nodes leave: their resources move away and their daemons end. No client can veto
-          that. They are started at the end of for.
+          that. They start again when the step's 'for' time ends.
         $ref: "#/definitions/nodes"
         examples:
           - n3

@@ -19,7 +19,7 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
               then-start:
                 type: boolean
                 default: false
-                description: At the end of for the operator also starts the nodes that have left.
+                description: When the step's 'for' time ends, the operator also starts the nodes that have left.
         examples:
           - n1
         """,

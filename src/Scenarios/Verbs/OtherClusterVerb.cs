@@ -2,8 +2,11 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>The form of <see cref="OtherSite"/> that applies an arbitrary verb to <c>other-cluster</c>.</summary>
-/// <param name="TargetCluster">That cluster, whose nodes and resources the verb names.</param>
+/// <summary>
+/// Runs another verb on the scenario's second cluster, which the key <c>other-cluster</c> defines. A scenario writes it
+/// as an <see cref="OtherSite"/> step whose value is that verb.
+/// </summary>
+/// <param name="TargetCluster">The second cluster, whose nodes and resources the inner verb names.</param>
 internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetCluster) : Verb
 {
     public override VerbKind Kind => OtherSite.Definition;
@@ -33,6 +36,8 @@ internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetC
                 + Suggestion.Hint(key.Value, otherContext.Verbs.Kinds.Select(each => each.Name), "verbs"));
         var innerReading = new VerbParseContext(otherContext, kind.Name, inRolling: false, reading.Duration);
         if (kind.Read(innerReading, arguments) is not { } verb) return null;
+
+        // 'for' may be written beside 'other-site' or inside the inner verb. Either way it is the step's duration.
         reading.Duration = innerReading.Duration;
         if (innerReading.Duration is not null && kind.For is UseOfFor.Refused or UseOfFor.DownFor)
             return Refuse(Codes.Contradiction, $"'{kind}' takes no 'for'");

@@ -10,14 +10,14 @@ internal sealed record OtherSite(OtherSiteAction SiteAction) : DirectVerb
         "other-site", VerbFamily.Outside,
         """
         description: >-
-          Something happens at the other sites under tickets. One of them may be other-cluster; the simulator runs a
-          model of each other one.
+          Something happens at the other sites that 'tickets' lists. One of these sites may be the scenario's
+          'other-cluster'. The simulator runs a model of each remaining site.
         anyOf:
           - enum: [cut, crash, take]
             enumDescriptions:
-              - They reach no arbiter until the end of for.
-              - They lose power until the end of for.
-              - An operator at the first of them revokes each ticket, and grants it there.
+              - The other sites reach no arbiter until the step's 'for' time ends.
+              - The other sites lose power until the step's 'for' time ends.
+              - An operator at the first other site revokes each ticket, and grants it to that site.
           - type: object
             minProperties: 1
             maxProperties: 1

@@ -30,6 +30,7 @@ internal sealed class PartitionGenerator(NodeSelectorResolver chooser)
         return side.IsEmpty || other.IsEmpty ? [_allNodes] : [side, other];
     }
 
+    /// <summary>Puts the nodes on a ring in random order. Returns, by node index, the nodes that each reaches.</summary>
     private NodeSet[] BuildRingLinks()
     {
         var order = new List<NodeId>();
@@ -42,7 +43,8 @@ internal sealed class PartitionGenerator(NodeSelectorResolver chooser)
         }
 
         // Each node reaches as many neighbours on either side as it needs for a majority.
-        var neighboursPerSide = (order.Count / 2 + 1) / 2;
+        var majority = order.Count / 2 + 1;
+        var neighboursPerSide = majority / 2;
         var reachable = new NodeSet[_allNodes.IndexLimit];
         for (var i = 0; i < order.Count; i++)
             for (var step = -neighboursPerSide; step <= neighboursPerSide; step++)
@@ -93,13 +95,18 @@ internal sealed class PartitionGenerator(NodeSelectorResolver chooser)
         return groups;
     }
 
+    /// <summary>
+    /// Returns a set of nodes that all reach each other, which contains <paramref name="first"/> and cannot be
+    /// extended. Nodes of <paramref name="preferred"/> are added before the others.
+    /// </summary>
     private static NodeSet GrowClique(NodeId first, NodeSet[] reachable, NodeSet preferred)
     {
         var group = NodeSet.Of(first);
         var candidates = reachable[first.Index] - first;
         while (!candidates.IsEmpty)
         {
-            var next = (candidates & preferred).IsEmpty ? candidates.Lowest : (candidates & preferred).Lowest;
+            var preferredCandidates = candidates & preferred;
+            var next = preferredCandidates.IsEmpty ? candidates.Lowest : preferredCandidates.Lowest;
             group += next;
             candidates = (candidates - next) & reachable[next.Index];
         }

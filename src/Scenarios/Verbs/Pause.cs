@@ -9,7 +9,7 @@ public sealed record Pause(NodeSelector Nodes) : DirectVerb
     internal static VerbKind Definition { get; } = new(
         "pause", VerbFamily.Machines,
         """
-        description: The cluster process is paused, as by SIGSTOP. Its resources keep running. Needs for.
+        description: The cluster process is paused, as by SIGSTOP. Its resources keep running. 'for' is required.
         $ref: "#/definitions/target"
         examples:
           - {node: dc, for: 5s}

@@ -7,8 +7,8 @@ public sealed record PowerOff(NodeSelector Nodes) : DirectVerb
         "power-off", VerbFamily.Machines,
         """
         description: >-
-          The machine loses its power and stays off until power-on, or for the time of for. A fence device with
-          action reboot switches it on too.
+          The machine loses its power and stays off until a power-on step, or until the step's 'for' time ends. A
+          fence device with the action reboot also switches it on.
         $ref: "#/definitions/nodes"
         examples:
           - n1

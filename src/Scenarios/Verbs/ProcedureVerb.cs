@@ -11,11 +11,11 @@ internal sealed record ProcedureVerb(ProcedureKind Procedure, NodeSelector Nodes
 {
     internal static VerbKind AddNodeDefinition { get; } = CreateDefinition(
         "add-node", ProcedureKind.AddNode, UseOfFor.Refused,
-        "An operator starts a node that the cluster file lacks with the file and the key, and has it added.");
+        "An operator gives a new node the cluster file and the key, starts it, and has it added to the cluster.");
 
     internal static VerbKind RemoveNodeDefinition { get; } = CreateDefinition(
         "remove-node", ProcedureKind.RemoveNode, UseOfFor.Allowed,
-        "An operator has the node removed, and added again at the end of for. A refusal is not forced.");
+        "An operator has the node removed, without force. It is added again when the step's 'for' time ends.");
 
     internal static VerbKind RotateKeyDefinition { get; } = CreateDefinition(
         "rotate-key", ProcedureKind.RotateKey, UseOfFor.Refused,
@@ -28,6 +28,7 @@ internal sealed record ProcedureVerb(ProcedureKind Procedure, NodeSelector Nodes
         _ => RotateKeyDefinition,
     };
 
+    // The capability RemoveNode covers adding a node too.
     internal override IReadOnlyList<Act> RequiredOperations =>
         [Procedure == ProcedureKind.RotateKey ? Act.RotateKey : Act.RemoveNode];
 

@@ -16,29 +16,29 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         "reconfigure", VerbFamily.Operator,
         """
         description: >-
-          An operator applies a cluster file that differs from the scenario's in these ways, and the scenario's own
-          file at the end of for. The nodes take a change up at different moments. Votes by which two halves could
-          have quorum at once are refused.
+          An operator applies a cluster file that differs from the scenario's as these keys describe. When the step's
+          'for' time ends, the operator applies the original file again. The nodes adopt a change at different moments.
+          A change of votes is refused if it could let two halves have quorum at once.
         type: object
         additionalProperties: false
         properties:
           remove:
             $ref: "#/definitions/id"
-            description: A group or resource that the file lacks. The operator stops it first.
+            description: A group or resource that the new file lacks. The operator stops it first.
           rename:
             $ref: "#/definitions/id"
             description: >-
-              A group with its members, or a resource, that has another id. Steps and claims keep the former one. A
+              A group with its members, or a resource, that gets another id. Steps and claims go on using the old id. A
               simulated resource without parameters is known to its agent by its id, so it restarts.
           regroup:
             $ref: "#/definitions/id"
-            description: A group that has another id and the same members, or a resource that is in a group.
+            description: A group that gets another id and keeps its members, or a resource that joins a new group.
           replace:
             $ref: "#/definitions/id"
-            description: A group whose first member has another id and another agent, for the same thing.
+            description: A group whose first member gets another id and another agent, but controls the same service.
           groups:
             type: array
-            description: The groups and resources that differ. Only 'ocf real compare' plays this.
+            description: The groups and resources that differ. Only 'ocf real compare' supports this key.
             items:
               type: object
               required: [id]
@@ -48,7 +48,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                 members:
                   type: array
                   items: {$ref: "#/definitions/id"}
-                  description: Some of its members, in any order. With none the file lacks it, and its constraints.
+                  description: >-
+                    The members that remain, in any order. An empty list removes the group and its constraints.
                 clone-max: {type: integer, minimum: 1, maximum: 64, description: The most instances of the clone.}
           prefer:
             type: object
@@ -58,7 +59,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             properties:
               resource: {$ref: "#/definitions/id", description: "A group, or a resource that belongs to no group."}
               node: {$ref: "#/definitions/id", description: The node.}
-          reversed: {type: boolean, description: Resources and fence devices stand in the opposite order.}
+          reversed: {type: boolean, description: Resources and fence devices are listed in reverse order.}
           long: {type: boolean, description: A comment makes the file so long that it is replicated in parts.}
           monitor: {$ref: "#/definitions/duration", description: The interval of the monitor of each resource.}
           token: {$ref: "#/definitions/duration", description: "The token, with a consensus of 1.2 times that."}
@@ -73,14 +74,15 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
           without:
             type: array
             description: >-
-              The nodes that the file lacks. The operator has them leave first; at 0s the others start with this
-              file. A later file that has them again is put on them, and they are restarted, before it is applied.
+              The nodes that the new file lacks. The operator has them leave first. If the step is at 0s, the other
+              nodes start with the new file instead. Before a later file brings such a node back, that file is copied
+              to the node, and the node is restarted.
             items: {$ref: "#/definitions/id"}
           fencing:
             type: array
             description: >-
-              The fence devices that differ. To add one, begin without it: at 0s the simulated nodes start with this
-              file. A level that has lost a device is dropped.
+              The fence devices that differ. To test adding a device, remove it in a step at 0s, so that the simulated
+              nodes start without it. A fencing level that has lost a device is dropped.
             items:
               type: object
               required: [id]
@@ -89,10 +91,12 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                 id: {$ref: "#/definitions/id", description: A device of the scenario.}
                 targets:
                   type: array
-                  description: Some of its targets. With none the file lacks the device.
+                  description: The targets that remain. An empty list removes the device.
                   items: {$ref: "#/definitions/id"}
                 timeout: {$ref: "#/definitions/duration", description: Its timeout.}
-          two-node: {type: boolean, description: Switches two-node and wait-for-all. A pair without a node has neither.}
+          two-node:
+            type: boolean
+            description: Switches both two-node and wait-for-all. By default, removing a node of a pair turns both off.
           wait-for-all: {type: boolean, description: Switches wait-for-all alone.}
           quorum:
             type: object
@@ -109,6 +113,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         For = UseOfFor.Allowed,
         Faults =
         [
+            // A swarm draws this kind only if its mix names it (IsOnRequest).
             new("reconfigure", "An operator applies another cluster file. Only a mix that names it has it.", Weight: 6,
                 ChaosNeeds.Resources, IsSafe: true, verb => verb is Reconfigure,
                 draw => new(new Reconfigure(CreateRandomChange(draw)), draw.Lasts(leastMs: 200, mostMs: 20_000)))
@@ -163,7 +168,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     internal override Action Execute(IScenarioHost stage)
     {
         // A change of 'groups' is supported only by 'ocf real compare'.
-        if (Change.Groups.Count > 0 && stage.Facts is IExactTruth)
+        var isSimulator = stage.Facts is IExactTruth;
+        if (Change.Groups.Count > 0 && isSimulator)
         {
             stage.Fail(GroupChange.UnsupportedMessage);
             return NoUndo;
@@ -238,8 +244,11 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             change = change with { IsTwoNode = ReadTwoNode(reading, flag, change) };
         if (mapping.Get("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
         if (mapping.Get("tickets") is { } tickets)
-            change = change with { Tickets = new TicketsText(
-                values, reading.Cluster, addressesNeeded: false).Read(tickets) };
+        {
+            var ticketsReader = new TicketsText(values, reading.Cluster, addressesNeeded: false);
+            change = change with { Tickets = ticketsReader.Read(tickets) };
+        }
+
         mapping.Finish();
         Validate(reading, value, change, removed, votes);
         return new Reconfigure(change);
@@ -343,7 +352,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     /// <summary>Returns whether the cluster fences by a watchdog without a poison pill.</summary>
     private static bool HasPlainWatchdog(ClusterConfiguration cluster) =>
-        cluster.Fencing.Any(device => !device.IsShared);
+        cluster.Fencing.Any(device => device.IsWatchdog && !device.IsPoisonPill);
     private static string[]? ReadZones(VerbParseContext reading, YamlNode? value)
     {
         if (value is null) return null;
