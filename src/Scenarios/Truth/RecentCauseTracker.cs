@@ -39,7 +39,7 @@ internal sealed class RecentCauseTracker(SettlingTracker settling)
         Active = active;
     }
 
-    /// <summary>Records that the cause ends now on these nodes. Also used for a cause that lasts only a moment.</summary>
+    /// <summary>Records that the cause ends now on these nodes. Also used for a momentary cause.</summary>
     public void Mark(NodeSet nodes, TimeSpan lingerTime = default)
     {
         if (nodes.IsEmpty) return;

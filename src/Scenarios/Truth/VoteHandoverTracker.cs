@@ -51,7 +51,7 @@ internal sealed class VoteHandoverTracker
 
     /// <summary>
     /// Returns whether no handover keeps these nodes from winning. Under the lms algorithm, they need one voting heir
-    /// of each handover, so that no other partition has all of the heirs. Otherwise they must hold each handed-over vote.
+    /// of each handover, so that no other partition has all the heirs. Otherwise they must hold each handed-over vote.
     /// </summary>
     public bool AllowsToWin(NodeSet nodes, ClusterConfiguration file) => _activeHandovers.TrueForAll(each =>
         IsLms(file) ? nodes.Overlaps(GetVoters(each.Heirs, file)) : HoldsVoteOfHeirs(nodes, each.Heirs, file));

@@ -30,7 +30,7 @@ internal sealed class PartitionGenerator(NodeSelectorResolver chooser)
         return side.IsEmpty || other.IsEmpty ? [_allNodes] : [side, other];
     }
 
-    /// <summary>Puts the nodes on a ring in random order. Returns, by node index, the nodes that each reaches.</summary>
+    /// <summary>Puts the nodes on a ring in random order. Returns, by node index, whom each node reaches.</summary>
     private NodeSet[] BuildRingLinks()
     {
         var order = new List<NodeId>();
