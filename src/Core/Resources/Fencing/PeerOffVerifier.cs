@@ -124,12 +124,13 @@ internal sealed class PeerOffVerifier(FencingState state)
         effects.Ask(call);
     }
 
-    /// <summary>
-    /// Whether the record was stored during this boot of the machine. A record from an earlier protocol level has an
-    /// empty boot id. It is trusted only if an earlier incarnation has left boot notes, which shows that just the
-    /// daemon restarted. Without notes this is the first incarnation of the boot, and the method deletes such a record,
-    /// so that the next incarnation does not trust it.
-    /// </summary>
+    /// <summary>Whether the record was stored during this boot of the machine. May also delete the record.</summary>
+    /// <remarks>
+    /// A record from an earlier protocol level has an empty boot id. Such a record is trusted only if there are boot
+    /// notes, which an earlier incarnation of this boot has left and which show that just the daemon restarted.
+    /// Without notes, this is the first incarnation of the boot. The record is then deleted, because the next
+    /// incarnation would find notes and trust it.
+    /// </remarks>
     private static bool WasStoredInThisBoot(OffRecord stored, Started started, Effects effects)
     {
         if (stored.Boot == started.Boot || (stored.Boot == "" && started.BootNotes.Count > 0)) return true;

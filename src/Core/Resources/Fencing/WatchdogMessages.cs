@@ -8,7 +8,8 @@ namespace Ocf.Resources;
 /// <param name="Doubted">The last incarnation that may have run with a different watchdog, or with none.</param>
 /// <param name="Incarnation">The last incarnation that has reported its watchdog; zero if none has.</param>
 /// <param name="Armed">
-/// The settings that this incarnation reported as armed; the default value if it could not open the device.
+/// The settings that <paramref name="Incarnation"/> reported as armed; the default value if that incarnation could not
+/// open the device.
 /// </param>
 /// <param name="Seen">For a remote node: the number of its last incarnation in a view of the observer.</param>
 /// <param name="Compared">

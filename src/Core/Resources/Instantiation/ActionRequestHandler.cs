@@ -32,7 +32,10 @@ internal sealed class ActionRequestHandler(
             return;
         }
 
+        // An alias is a resource that may name the same instance. Skip the stop or demotion while an alias is changing.
         if (action.Action is AgentAction.Stop or AgentAction.Demote && resources.IsAliasChanging(resource)) return;
+
+        // A request that must wait for the agent call in progress comes back through OnCallEnded.
         if (resource.TryDefer(from, action)) return;
         if (action.Action == AgentAction.Notify)
         {
@@ -54,8 +57,8 @@ internal sealed class ActionRequestHandler(
         Invariant.That(action.Token > resource.FencingToken); // Or storage would refuse what is started now.
         Invariant.That(resource is not { State: ResourceState.Stopped, CallId: not 0 }); // Such a request is deferred.
         resource.Acknowledge(action);
-        // The coordinator tracks the action through this view's reports. Without them it would request it elsewhere
-        // too.
+        // The coordinator tracks the action through this view's status reports. If they did not acknowledge the action,
+        // the coordinator would request it on another node too.
         Invariant.That(resources.View is { } view && resource.GetLastActionId(view.Id) == action.ActionId);
         switch (action.Action)
         {
@@ -69,6 +72,7 @@ internal sealed class ActionRequestHandler(
             case AgentAction.Stop when LocalResources.MayStop(resource):
                 calls.BeginTransition(resource, ResourceState.Stopping, effects, action);
                 break;
+            // The resource is already stopped or stopping, so only confirm its state.
             case AgentAction.Stop when resource.State is ResourceState.Stopped or ResourceState.Stopping:
                 resources.ReportStatus(resource, effects);
                 break;
@@ -78,6 +82,7 @@ internal sealed class ActionRequestHandler(
             case AgentAction.Demote when resource.MayBeDemoted:
                 calls.BeginTransition(resource, ResourceState.Demoting, effects, action);
                 break;
+            // The steps of a live migration. TryBeginStep itself begins the step if it is allowed.
             case AgentAction.Expect or AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Monitor
                 when _migrations.TryBeginStep(resource, action, effects):
                 break;

@@ -11,7 +11,8 @@ namespace Ocf.Resources;
 /// A resource whose <c>CallId</c> is zero has no call in progress. A transitional state (<c>IsChanging</c>), such as
 /// Stopping, is entered as soon as the action is decided; the action's own call may have to wait for a monitor,
 /// notification or reload to end. "Autonomous" notifications are the clone notifications that this node gives its own
-/// agent when it stops or demotes an instance without a coordinator.
+/// agent when it stops or demotes an instance without a coordinator. A timer carries the resource's
+/// <c>Generation</c>, so that it can be ignored if the resource's state has changed since the timer was set.
 /// </remarks>
 internal sealed class AgentCalls(LocalResources resources)
 {
@@ -49,8 +50,8 @@ internal sealed class AgentCalls(LocalResources resources)
 
     /// <summary>
     /// Starts more probes if none has ended since the timer was set, so that hanging probes do not block the others
-    /// (hanging-probes-do-not-delay-another-resource). As long as probes do end, the machine may just be busy, and
-    /// starting more would make them all time out.
+    /// (scenario <c>hanging-probes-do-not-delay-another-resource</c>). As long as probes do end, the machine may just
+    /// be busy, and starting more would make them all time out.
     /// </summary>
     public void OnProbesDue(ProbesDue due, Effects effects)
     {
@@ -160,7 +161,8 @@ internal sealed class AgentCalls(LocalResources resources)
                 OnStoppedMonitorEnded(resource, reply, effects);
                 break;
             case AgentAction.Monitor when resource.State == ResourceState.StopFailed:
-                // An agent that rejects the definition gives no evidence about what the failed stop left running.
+                // Probe a resource that seems gone; otherwise retry the stop. An agent that rejects the definition
+                // gives no evidence about what the failed stop left running.
                 if (AgentVerdict.IsAbsent(reply) && !AgentVerdict.RejectsDefinition(reply))
                     ProbeAgain(resource, effects);
                 else effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
@@ -182,6 +184,7 @@ internal sealed class AgentCalls(LocalResources resources)
                 LiveMigrationHandler.OnStepEnded(resources, resource, reply, effects);
                 break;
             default:
+                // A recurring monitor of a running resource.
                 MonitorResultHandler.Apply(resources, resource, reply, effects);
                 break;
         }
@@ -330,7 +333,8 @@ internal sealed class AgentCalls(LocalResources resources)
         }
 
         resource.RecordFailure(reply, AgentVerdict.BanFor(reply), effects);
-        // Keep a fault that has survived the last watchdog reset from causing another.
+        // A failed stop can get the node reset. If the fault has survived the last watchdog reset, another reset would
+        // not help, so block the resource instead.
         if (resources.WasJustReset) resource.BlockIfBrokenSinceBoot();
         resources.EnterState(resource, ResourceState.StopFailed, effects);
         effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
@@ -371,7 +375,8 @@ internal sealed class AgentCalls(LocalResources resources)
 
     /// <summary>
     /// Whether a probe shows that the resource is not running. If the resource was running a moment ago, an agent that
-    /// rejects its parameters is no proof of that (a-refresh-does-not-take-a-running-resource-for-stopped).
+    /// rejects its parameters is no proof of that
+    /// (scenario <c>a-refresh-does-not-take-a-running-resource-for-stopped</c>).
     /// </summary>
     private static bool ProvesAbsence(LocalResource resource, AgentReply reply) =>
         AgentVerdict.IsAbsent(reply) && !(resource.WasRunning && AgentVerdict.Exited(reply, AgentVerdict.InvalidHere));

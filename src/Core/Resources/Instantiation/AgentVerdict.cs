@@ -35,8 +35,8 @@ public static class AgentVerdict
         reply is { Outcome: AgentOutcome.Exited, ExitCode: Success or RunningPromoted or Degraded or DegradedPromoted };
 
     /// <summary>
-    /// Whether a probe found that the resource is not running, or cannot run here. The latter is not treated as a
-    /// failure, because the stop that followed would fail in the same way, and get a node fenced that only lacks the
+    /// Whether a probe found that the resource is not running, or cannot run here. "Cannot run here" is not treated as
+    /// a failure. The stop that follows a failure would fail in the same way, and get a node fenced that only lacks the
     /// software.
     /// </summary>
     public static bool IsAbsent(AgentReply reply) =>
@@ -119,10 +119,10 @@ public static class AgentVerdict
     };
 
     /// <summary>
-    /// Returns the recovery that is still required after the action has succeeded; <c>Ignore</c> means none. A stop
-    /// clears a pending demotion, which would otherwise hit the next promotion
-    /// (a-standby-that-once-failed-is-promoted-only-once). A stop also clears a pending fencing: the coordinator stops
-    /// the resource instead of fencing the node only if the other nodes cannot do without that node.
+    /// Returns the recovery that is still required after the action has succeeded; <c>Ignore</c> means none.
+    /// A stop clears a pending demotion, or else the instance would be demoted after its next promotion
+    /// (scenario <c>a-standby-that-once-failed-is-promoted-only-once</c>). A stop also clears a pending fencing. If the
+    /// other nodes cannot do without this node, the coordinator stops the resource in place of fencing the node.
     /// </summary>
     internal static OnFail GetRemainingRecovery(AgentAction action, OnFail recovery) => (action, recovery) switch
     {

@@ -8,11 +8,13 @@ namespace Ocf.Resources;
 /// them: PAF (PostgreSQL Automatic Failover) stops a crashed instance only after it was notified.
 /// </summary>
 /// <param name="allNodes">
-/// All nodes. They are reported as active, because this node cannot know that their instances have stopped. An agent
-/// that believed itself the last one would declare its data current, as <c>pgsql</c> does by removing its lock file.
+/// All nodes. The notifications list them all as active, because this node cannot know that their instances have
+/// stopped. An agent that believed itself the last active one would declare its data current, as <c>pgsql</c> does by
+/// removing its lock file.
 /// </param>
 internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNodes)
 {
+    // What the agent is told: which action is about to run or has run, and on which nodes the clone is active.
     private PeerNews _peerUpdate;
 
     // When the first notification since the last action began; null if there was none.
@@ -22,7 +24,8 @@ internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNod
     public bool IsAnnounced { get; private set; }
 
     /// <summary>
-    /// Whether the notifications must fit into the actions' timeouts, because a lease allows time only for those.
+    /// Whether the action is due to an expired ticket. The ticket's lease allows time only for the actions' own
+    /// timeouts, so the notifications must then fit into those timeouts.
     /// </summary>
     public bool IsUrgent { get; private set; }
 
@@ -30,9 +33,8 @@ internal sealed class AutonomousNotificationBuilder(NodeSet self, NodeSet allNod
 
     public void BeginAction(AgentAction action, bool isUrgent)
     {
-        _peerUpdate = new PeerNews(
-            IsBefore: true, action, self, allNodes, action == AgentAction.Demote ? self : NodeSet.Empty,
-            Transition: null);
+        var promotedNodes = action == AgentAction.Demote ? self : NodeSet.Empty;
+        _peerUpdate = new PeerNews(IsBefore: true, action, self, allNodes, promotedNodes, Transition: null);
         IsAnnounced = false;
         IsUrgent = isUrgent;
     }

@@ -62,9 +62,9 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
 
     /// <summary>
     /// Whether this node stops its resources on its own authority, because no coordinator can decide for it. A daemon
-    /// that restarts beside running resources is alone at first, and gets a short time to find the others. So does a
-    /// node that is about to restart with another configuration, because the others may apply it first and keep the
-    /// node out until then.
+    /// that restarts beside running resources is alone at first, and gets a short time to find the others. A node that
+    /// is about to restart with another configuration also gets that time, because the others may apply the
+    /// configuration first and keep the node out until it restarts.
     /// </summary>
     private bool StopsAutonomously => StopsEverything || (LacksQuorum && !MayGetQuorumSoon);
 
@@ -154,7 +154,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
 
     /// <summary>
     /// Probes the failed unmanaged resources on a fenced node. Nothing stops them, and no coordinator sees them, so
-    /// only a probe can show that they are gone (a-failed-probe-keeps-no-node-from-unfencing).
+    /// only a probe can show that they are gone (scenario <c>a-failed-probe-keeps-no-node-from-unfencing</c>).
     /// </summary>
     public void OnLeftoversDue(Effects effects)
     {
@@ -172,6 +172,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
 
     private void ScheduleLeftoverCheck(Effects effects)
     {
+        // The checks repeat until nothing uses the storage any more.
         _isLeftoverCheckScheduled = !_hasReportedStorageUnused;
         if (_isLeftoverCheckScheduled) effects.After(Executor.TryAgainPause, new LeftoversDue());
     }
@@ -180,8 +181,8 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     {
         Invariant.That(leaving.StopNow || !StopsEverything);
         resources.IsLeaving = true;
-        // While this node may still rejoin, the others may have agreed on a view with it that it has yet to install.
-        // They would fence it if it left now, so OnAloneTooLong begins the stops in that case.
+        // While this node may still rejoin, the others may already have agreed on a view that includes this node.
+        // They would fence this node if it left now, so in that case OnAloneTooLong begins the stops later.
         if (leaving.StopNow && !_mayRejoin) StopEverything();
     }
 

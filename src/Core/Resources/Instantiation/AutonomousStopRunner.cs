@@ -57,7 +57,7 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
     private void Advance((LocalResource Resource, bool IsPromotedOnly)[] expired, Effects effects)
     {
         // The plan identifies resources by their index in this array: the configured ones first, and then the orphans.
-        // In resources.All the orphans come first.
+        // resources.All has the orphans first, so move them to the end.
         LocalResource[] all = [.. resources.All.Skip(resources.Orphans.Count), .. resources.Orphans];
         var plan = BuildPlan(all, expired);
         var ready = plan.GetReadySteps();

@@ -24,6 +24,9 @@ internal sealed class CloneNotifier(LocalResources resources, AgentCalls calls)
     {
         if (resource is not { PendingNotification: { } notification, CallId: 0 }) return;
         Invariant.That(!resource.State.IsChanging());
+
+        // AdvanceNotification returns what to tell the agent, or null if no agent call remains. In that case the
+        // request is acknowledged, unless its view has ended or it is acknowledged already.
         if (resource.AdvanceNotification() is { } update)
         {
             calls.CallAgent(

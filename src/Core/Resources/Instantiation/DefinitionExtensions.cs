@@ -20,10 +20,20 @@ internal static class DefinitionExtensions
     public static bool HasSameAgent(this Resource resource, Resource other) =>
         resource.Agent == other.Agent && resource.Process.User == other.Process.User;
 
-    /// <summary>FNV-1a of each part, added up so that the order of the parameters does not matter.</summary>
-    public static string ComputeDigest(this Resource resource) => resource.Parameters
-        .Select(each => $"{each.Key}={each.Value}").Append($"{resource.Agent} {resource.Process.User}")
-        .Select(part => part.Aggregate(FnvOffsetBasis, (hash, character) => unchecked((hash ^ character) * FnvPrime)))
-        .Aggregate((sum, hash) => unchecked(sum + (hash ^ hash >> 15) * GoldenRatio))
-        .ToString("x8", CultureInfo.InvariantCulture);
+    /// <summary>
+    /// Returns a hash of the definition as eight hex digits. Each parameter, and the agent with its user, is hashed
+    /// separately. The hashes are added up, so that the order of the parameters does not matter.
+    /// </summary>
+    public static string ComputeDigest(this Resource resource)
+    {
+        var parts = resource.Parameters
+            .Select(each => $"{each.Key}={each.Value}").Append($"{resource.Agent} {resource.Process.User}");
+        var digest = parts.Select(ComputeFnv1aHash).Aggregate((sum, hash) => unchecked(sum + MixBits(hash)));
+        return digest.ToString("x8", CultureInfo.InvariantCulture);
+    }
+
+    private static uint ComputeFnv1aHash(string text) =>
+        text.Aggregate(FnvOffsetBasis, (hash, character) => unchecked((hash ^ character) * FnvPrime));
+
+    private static uint MixBits(uint hash) => unchecked((hash ^ (hash >> 15)) * GoldenRatio);
 }

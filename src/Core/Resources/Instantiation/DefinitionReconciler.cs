@@ -9,12 +9,16 @@ namespace Ocf.Resources;
 /// "reload-agent"). Restarts and the stops of orphans are requested by the coordinator.
 /// </summary>
 /// <remarks>
-/// Terms: a resource is <i>outdated</i> while its instance runs with an older definition than the configured one. An
-/// <i>orphan</i> was deleted from the configuration and may still run. If it was renamed or replaced, the new resource
-/// is its <i>successor</i>, and it is that resource's <i>predecessor</i>. An <i>alias</i> is a resource whose probe may
-/// find another resource's instance. An orphan or outdated resource is <i>gone</i> once nothing of it runs. A
-/// <c>CallId</c> of zero means that the agent is free, and <c>CareChanged</c> says what is unmanaged or under
-/// maintenance.
+/// <list type="bullet">
+/// <item>A resource is <i>outdated</i> while its instance runs with an older definition than the configured one.</item>
+/// <item>An <i>orphan</i> was deleted from the configuration and may still run.</item>
+/// <item>If an orphan was renamed or replaced, the new resource is its <i>successor</i>, and the orphan is the new
+/// resource's <i>predecessor</i>.</item>
+/// <item>An <i>alias</i> is a resource whose probe may find another resource's instance.</item>
+/// <item>An orphan or outdated resource is <i>gone</i> once nothing of it runs.</item>
+/// <item>A <c>CallId</c> of zero means that no agent call is in progress.</item>
+/// <item><c>CareChanged</c> says which resources are unmanaged, and which nodes are under maintenance.</item>
+/// </list>
 /// </remarks>
 internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls calls)
 {
@@ -80,7 +84,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     /// <summary>
     /// Probes the resources that are managed again, or whose maintenance has ended. An operator may have moved them by
     /// hand, even to a node that was not under maintenance. Without a probe there they would run twice
-    /// (a-service-that-was-moved-by-hand-runs-once).
+    /// (scenario <c>a-service-that-was-moved-by-hand-runs-once</c>).
     /// </summary>
     public void ProbeManagedAgain(CareChanged previous, CareChanged next, Effects effects)
     {
@@ -110,9 +114,9 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     }
 
     /// <summary>
-    /// Probes the stopped resources while any node is under maintenance. That node may be lost or restart, and its
-    /// resources are then recovered, although an operator may have moved them here
-    /// (a-service-that-was-moved-by-hand-outlasts-its-former-node).
+    /// Probes the stopped resources while any node is under maintenance. Suppose that an operator moves a service by
+    /// hand from n1, which is under maintenance, to this node. If n1 is then lost or restarts, the service is recovered
+    /// although it runs here (scenario <c>a-service-that-was-moved-by-hand-outlasts-its-former-node</c>).
     /// </summary>
     public void ProbeStoppedDuringMaintenance(Effects effects)
     {
@@ -152,7 +156,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     /// Lets a renamed resource adopt the running instance of its orphan, once a probe under the new id has found that
     /// instance. Some agents identify their instance by the id and find nothing, and then the orphan is stopped
     /// instead. If the orphan is being probed, the decision waits for the result, because adoption requires both to be
-    /// in the same state (an-unmanaged-primary-is-renamed-without-a-restart).
+    /// in the same state (scenario <c>an-unmanaged-primary-is-renamed-without-a-restart</c>).
     /// </summary>
     /// <param name="resource">The orphan or its successor, whichever had the call that has ended.</param>
     public void AdoptRenamedInstance(LocalResource resource, Effects effects)
@@ -172,6 +176,8 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     private bool ApplyPendingChanges(LocalResource resource, Effects effects)
     {
         if (resource.CallId != 0) return false;
+
+        // Forget an orphan that is gone, or that is to be left running because it was unmanaged.
         if (resource is { IsLeftRunning: true } or { IsOrphan: true, IsGone: true })
         {
             resources.ForgetOrphan(resource, effects);
@@ -197,7 +203,7 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
 
     /// <summary>
     /// Whether an operator may have started the resource here by hand with the previous definition. A probe with the
-    /// new one would not find it (a-service-that-was-moved-by-hand-is-found-despite-a-change).
+    /// new definition would not find it (scenario <c>a-service-that-was-moved-by-hand-is-found-despite-a-change</c>).
     /// </summary>
     private bool MayRunWithOldDefinition(LocalResource resource) =>
         resource

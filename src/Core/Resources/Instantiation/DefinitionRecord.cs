@@ -55,7 +55,7 @@ internal sealed partial record DefinitionRecord(
             Agent,
             ParsePairs(Parameters),
             Monitor: default,
-            StopTimeout,
+            StopTimeout, // Stands in for the start timeout, which is not stored.
             StopTimeout,
             MonitorTimeout,
             MigrationThreshold: 0,
@@ -76,7 +76,10 @@ internal sealed partial record DefinitionRecord(
 }
 
 /// <summary>The clone settings that are passed to the agent of an instance.</summary>
-/// <param name="NodeMax">Zero for an anonymous clone, which has no <paramref name="Number"/>.</param>
+/// <param name="NodeMax">
+/// The most instances on one node, for a unique clone, whose instances each have a <paramref name="Number"/>. Zero
+/// marks an anonymous clone, whose instances have none.
+/// </param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal readonly partial record struct StoredClone(
     int Max, int PromotedMax, bool Notifies, int NodeMax, int PromotedNodeMax, int Number, bool IsBundle)
@@ -101,13 +104,16 @@ internal readonly partial record struct StoredClone(
     /// <summary>Returns a copy of the resource with these clone settings.</summary>
     public Resource ApplyTo(Resource resource)
     {
-        if (NodeMax == 0)
+        var isAnonymousClone = NodeMax == 0;
+        if (isAnonymousClone)
         {
             return resource with
             {
                 CloneOptions = new(Max, PromotedMax, IsInterleaved: false, IsOrdered: false) { Notifies = Notifies },
             };
         }
+
+        // A unique clone needs a group, so make a placeholder that contains only this resource.
         var clone = new UniqueClone(
             new ResourceGroup(Index: 0, resource.Id, [resource], Scores: [], Stickiness: 0, Started: false),
             Max,

@@ -133,13 +133,14 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     private bool MayManageResources => Authority.MayManage(_isQuorate, _configuration);
 
-    /// <summary>
-    /// Whether the node may unfence itself and restart, which normally needs quorum, for two reasons. A node outside
-    /// the quorum may still be the target of a fence attempt, and that attempt fails and is repeated if it finds a path
-    /// open again (a-node-does-not-unfence-itself-while-it-is-being-fenced). Also, only a member can announce its
-    /// restart. The wait is bounded, because the node may need the fenced network to join, or be the last of a pair. At
-    /// a protocol level without announcements, it is better to restart before joining.
-    /// </summary>
+    /// <summary>Whether the node may unfence itself and restart, which normally needs quorum.</summary>
+    /// <remarks>
+    /// There are two reasons. First, a node outside the quorum may still be the target of a fence attempt, which fails
+    /// and is repeated if it finds the access open again
+    /// (scenario <c>a-node-does-not-unfence-itself-while-it-is-being-fenced</c>). Second, only a member can announce
+    /// its restart. The wait for quorum is bounded, because the node may need the fenced network to join, or be the
+    /// last of a pair. At a protocol level without announcements, it is better to restart before joining.
+    /// </remarks>
     private bool MayRestart => _isQuorate || _isJoinOverdue || ProtocolLevel < FeatureLevel.StorageRestarts;
 
     private int ProtocolLevel => _view?.Level ?? _protocolLevelAtStart;
@@ -383,7 +384,8 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     private void OnReply(Instant now, DeviceState deviceState, PowerReply reply, Effects effects)
     {
-        // Only a device that is cut is ever turned on, so every other call is a check.
+        // Only a device that is cut is ever turned on. So a resource here either is entitled to its storage, or belongs
+        // to an incarnation that has lost the storage and will never use it again.
         Invariant.That(deviceState.LastAction == PowerAction.Check || deviceState.Access == StorageAccess.Cut);
         deviceState.Problem = reply.Reason;
         var previousAccess = deviceState.Access;

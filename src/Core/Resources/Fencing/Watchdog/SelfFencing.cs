@@ -7,10 +7,10 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Self-fencing by lease (paper 4.4.3), for nodes without a power switch. In each period the node asks its view for a
-/// lease, and feeds its watchdog only when a write quorum has granted it. A node grants a lease only to a member of its
-/// own view. So once all members of a newer view have installed it, a node outside gets no more leases, and is reset
-/// after a known time. If the nodes share a disk, a node without a lease keeps running as long as it can read the disk
-/// and finds no poison pill there.
+/// lease. It feeds its watchdog only when a "write quorum" has granted the lease: a set of members that overlaps every
+/// later quorum. A node grants a lease only to a member of its own view. So once all members of a newer view have
+/// installed that view, a node outside gets no more leases, and is reset after a known time. If the nodes share a disk,
+/// a node without a lease keeps running as long as it can read the disk and finds no poison pill there.
 /// </summary>
 /// <remarks>
 /// The watchdog is fed in response to replies, never by a timer, and it is running before the first request is sent. So
@@ -19,7 +19,8 @@ namespace Ocf.Resources;
 /// Each period has these steps: <c>StartLeaseRequest</c> sends a numbered <c>LeaseAsked</c>; the members answer with
 /// <c>LeaseGranted</c>; a write quorum of grants leads to one feed; and when the device confirms that feed, the node
 /// holds the lease, which lets resources start. A watchdog is "inherited" if an earlier incarnation armed it in this
-/// boot. A "spare lease" is one more grant, kept in reserve for feeding the watchdog while a witness decides a view.
+/// boot. A "spare lease" is one more grant, kept in reserve for feeding the watchdog while a new view waits for the
+/// vote of a witness.
 /// </para>
 /// <para>
 /// This folder lets a node fence itself with a watchdog. <c>SelfFencing</c> obtains the leases, <c>OwnWatchdog</c>
@@ -113,8 +114,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         Raises = [typeof(LeaseChanged), typeof(WatchdogOpened), typeof(SelfFencingChanged)],
         Tells = [typeof(IncarnationRefused)],
 
-        // These settings need a restart. The fencing levels determine which watchdog a node has. Votes are fixed only
-        // while an earlier release is present.
+        // KeepsForLife selects the settings whose change needs a restart. The fencing topology is among them, because
+        // it determines which watchdog a node has. Votes need a restart only while an earlier release is present.
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.IsWatchdog
             && (device.Owns(path) || path.Split('.')
                 is ["fencing-topology", ..] or ["nodes", .., "votes"] or ["properties", "fencing-disarmed"])),
@@ -242,8 +243,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     private void OnDeparting(Departing departing, Effects effects)
     {
         _hasLeft = true;
-        // A node without a configured watchdog may detach even if no majority knows of the detach. The others may then
-        // still rely on a watchdog that an earlier incarnation armed, so that one must keep running.
+        // A node without a configured watchdog may detach even if no majority knows of the detach. The other nodes may
+        // then still rely on a watchdog that an earlier incarnation armed, so that watchdog must keep running.
         var keepsRunning = departing.KeepsWatchdog || (departing.Detaches && _watchdogConfiguration is null);
         if (!keepsRunning) _ownWatchdog.Stop(effects);
     }
@@ -263,6 +264,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     private void OnPillReply(PowerReply reply, Effects effects)
     {
         if (_pill is null) return;
+
+        // A null verdict decides nothing. Before the first lease request, a read only registers this incarnation.
         var verdict = _pill.OnReply(reply);
         if (verdict is not { } mayKeepRunning || !_isRequestingLeases) return;
         if (mayKeepRunning) FeedOncePerRequest(effects);
@@ -352,9 +355,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     }
 
     /// <summary>
-    /// Whether every later quorum will know this incarnation. If so, no node will assume that it was reset by a
-    /// watchdog that an earlier incarnation armed. Half of a pair with wait-for-all qualifies, because it has quorum
-    /// only when it has met its peer, or knows that the peer is off.
+    /// Whether every later quorum will know this incarnation. If so, no node will assume that this node was reset by a
+    /// watchdog that an earlier incarnation armed. One node of a two-node cluster with wait-for-all also qualifies,
+    /// because it has quorum only when it has met its peer, or knows that the peer is off.
     /// </summary>
     private bool IsKnownToLaterQuorums(QuorumDecided decided)
     {
@@ -386,10 +389,12 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         var missing = view.Nodes - _grantors - _self;
         if (view.Level >= FeatureLevel.WatchdogLeases) effects.Send(missing, new LeaseAsked(view.Id, _requestNumber));
         OnGranted(_self, effects);
-        // Repeat the request. If every grant is needed, packet loss would otherwise reset both ends
-        // (a-lossy-link-does-not-reset-a-bare-majority).
-        if (!_isFedForRequest) effects.After(
-            WatchdogTimes.Of(_watchdogConfiguration).Period / RequestsPerPeriod, new LeaseRepeatDue(_requestNumber));
+
+        // Repeat the request. If every grant is needed, packet loss would otherwise reset both ends of the lossy link
+        // (scenario `a-lossy-link-does-not-reset-a-bare-majority`).
+        if (_isFedForRequest) return;
+        var repeatInterval = WatchdogTimes.Of(_watchdogConfiguration).Period / RequestsPerPeriod;
+        effects.After(repeatInterval, new LeaseRepeatDue(_requestNumber));
     }
 
     private void OnGranted(NodeId grantor, Effects effects)
@@ -401,8 +406,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
 
     /// <summary>
     /// Whether the grantors are enough for a lease. They are counted by the votes of the view, because every later
-    /// quorum overlaps a majority by those votes. A remote node may not know these votes, and then requires all
-    /// members: they form a majority in any quorate view, except for half of a pair.
+    /// quorum overlaps a majority by those votes. A remote node may not know these votes. It then requires grants from
+    /// all members, which form a majority in any quorate view, unless that view is one node of a two-node cluster.
     /// </summary>
     private bool IsWriteQuorum(NodeSet grantors, View view)
     {

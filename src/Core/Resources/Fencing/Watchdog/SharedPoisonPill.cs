@@ -46,8 +46,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
 
     /// <summary>
     /// Whether this incarnation has written its number to the disk, which proves to the others that it reads that disk.
-    /// It registers only once, and afterwards trusts no disk without that number
-    /// (a-node-whose-pill-disk-is-replaced-resets-itself).
+    /// The incarnation registers only once. If a later read lacks its number, the disk was replaced, and no longer
+    /// keeps the node alive (scenario <c>a-node-whose-pill-disk-is-replaced-resets-itself</c>).
     /// </summary>
     public bool IsRegistered { get; private set; }
 
@@ -78,9 +78,9 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     }
 
     /// <summary>
-    /// Trusts the disk, because every later quorum knows this incarnation and will look for its registration. Until
-    /// then the others may write a pill for an earlier incarnation to the disk that it used, so no other disk may feed
-    /// the watchdog (a-restart-on-a-replaced-pill-disk-does-not-feed-the-watchdog).
+    /// Trusts the disk. Called once every later quorum knows this incarnation, and so will look for its registration.
+    /// Until then, the other nodes may write a pill to the disk that an earlier incarnation used. So no other disk may
+    /// feed the watchdog (scenario <c>a-restart-on-a-replaced-pill-disk-does-not-feed-the-watchdog</c>).
     /// </summary>
     public void TrustDisk() => _isDiskTrusted = true;
 
@@ -89,10 +89,10 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// resource starts here.
     /// </summary>
     /// <param name="isKnownToLaterQuorums">
-    /// Every later quorum knows this incarnation (see <see cref="TrustDisk"/>). This matters to a node that started
-    /// with an empty store, and so far had to obey every pill. No node is waiting for a pill on an earlier incarnation
-    /// any more, and this node has not fed the watchdog yet. So from now on it ignores such pills
-    /// (an-old-pill-spares-a-node-with-a-new-disk).
+    /// Every later quorum knows this incarnation (see <see cref="TrustDisk"/>). If so, this node ignores pills for
+    /// earlier incarnations from now on. That is safe, because no node waits for such a pill any more, and this node
+    /// has not fed the watchdog yet. It matters to a node that started with an empty store, and so far had to obey
+    /// every pill (scenario <c>an-old-pill-spares-a-node-with-a-new-disk</c>).
     /// </param>
     public void OnView(View view, bool isKnownToLaterQuorums, Effects effects)
     {
@@ -106,7 +106,7 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
     /// <summary>
     /// Whether the pill names a later incarnation than this one, which happens when the store is new and the clock has
     /// gone back. Such a pill would end every incarnation below it, so the node must restart with a higher number
-    /// (an-old-pill-spares-a-node-of-a-reinstalled-cluster).
+    /// (scenario <c>an-old-pill-spares-a-node-of-a-reinstalled-cluster</c>).
     /// </summary>
     public bool IsForLaterIncarnation(PowerReply reply) =>
         reply.Outcome == PowerOutcome.On && reply.Life > _incarnation && reply.Life < Incarnations.MaxReported;
@@ -122,6 +122,8 @@ internal sealed class SharedPoisonPill(NodeId self, FencingDevice device)
         // disk. The number zero registers nothing.
         var mustRegister = !IsRegistered && (_isDiskTrusted || _haveSettingsChanged);
         var incarnationToRegister = mustRegister ? _incarnation : 0;
+
+        // The action ReadSentence reads the slot. In the call, Life is the number to register.
         effects.Ask(
             new PowerCall(callId, device, self, PowerAction.ReadSentence, timeout) { Life = incarnationToRegister });
     }

@@ -4,13 +4,15 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A lease held in reserve for the wait for a witness, during which no view can grant one (paper 4.4.3). Without it the
-/// watchdog would reset a survivor that is still waiting for the witness's vote
-/// (a-survivor-is-not-reset-while-its-witness-may-still-answer).
+/// A watchdog lease held in reserve (paper 4.4.3). A node may feed its watchdog only when a quorum has granted it a
+/// lease, and no lease can be granted while a new view waits for the vote of a witness. The spare lease allows one more
+/// feed. Without it the watchdog would reset a survivor that is still waiting for that vote
+/// (scenario <c>a-survivor-is-not-reset-while-its-witness-may-still-answer</c>).
 /// </summary>
 /// <remarks>
-/// The spare is requested after the watchdog was fed, and the next feed voids it. So it is equivalent to a grant that
-/// arrives late, which the others allow for anyway. If the timer is late, the node has already been reset.
+/// The spare is requested after the watchdog was fed, and the next feed voids it. So using the spare is equivalent to
+/// receiving an ordinary grant late, and the other nodes wait long enough for such a grant anyway. A late
+/// <see cref="SpareLeaseDue"/> is safe too, because the watchdog has then already reset the node.
 /// </remarks>
 internal sealed class SpareLease(NodeId self)
 {

@@ -13,7 +13,8 @@ namespace Ocf.Resources;
 internal readonly partial record struct WatchdogTerms(TimeSpan Timeout, bool HasPill)
 {
     /// <summary>
-    /// The shortest wait. A driver's timeout is at least one second, and must be a quarter of the wait.
+    /// The shortest <see cref="Timeout"/>, which is how long the other nodes wait for a reset. The watchdog driver's
+    /// own timeout is a quarter of that wait, and cannot be below one second.
     /// </summary>
     private static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(4);
 

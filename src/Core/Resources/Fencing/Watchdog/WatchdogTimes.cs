@@ -3,10 +3,11 @@ using Ocf.Configuration;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The timing of self-fencing (paper 4.4.3). All values are fractions of the time that the other nodes wait. The
-/// watchdog fires after a quarter of that time, but can be fed twice more: by a last lease that arrives just before it
-/// fires, and by the kernel when the daemon dies. So a node is reset within three quarters of the wait, and the waiting
-/// node's clock may run up to a third faster than the watchdog's.
+/// The timing of self-fencing (paper 4.4.3), in which a node feeds its watchdog only when the members grant it a lease.
+/// All values are fractions of the "wait": the time after which the other nodes consider a lost node reset.
+/// The watchdog fires after a quarter of the wait, but can be fed twice more: by a last lease that arrives just before
+/// it fires, and by the kernel when the daemon dies. So a node is reset within three quarters of the wait, and the
+/// waiting node's clock may run up to a third faster than the watchdog's.
 /// </summary>
 /// <param name="Wait">How long the others wait after the last of them has ceased to grant leases.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -32,29 +33,31 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
         TimeSpan.FromSeconds(Math.Max(1, Fires.Ticks / TimeSpan.TicksPerSecond)) - Period / 2;
 
     /// <summary>
-    /// Returns the shortest wait with which a lease lasts until a witness has voted. That includes the heuristics and,
-    /// with <c>lms</c>, where all members must grant a lease, the time that a broken link is given to heal. Together
-    /// with the spare lease, it also outlasts the witness's timeout.
+    /// Returns the shortest wait with which a lease lasts until a witness has voted. The vote can be delayed by the
+    /// heuristics. With the arbiter's <c>lms</c> algorithm all members must grant a lease, so the time that a broken
+    /// link is given to heal (<c>Patience</c>) is added. The result is never below
+    /// <see cref="GetMinimumWaitToOutlastWitness"/>.
     /// </summary>
     internal static TimeSpan GetMinimumWaitWithWitness(WitnessOptions witness, TimingOptions timing)
     {
         var delay = witness.Heuristics.Mode == HeuristicsMode.Off ? TimeSpan.Zero : witness.Heuristics.Timeout;
         if (witness is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms }) delay += timing.Patience;
         // A lease lasts for at least 3/16 of the wait, so a wait of six times the delay is enough to cover it.
-        return new TimeSpan(
-            Math.Max(timing.Token.Ticks * LeastTokens + delay.Ticks * 6,
-                GetMinimumWaitToOutlastWitness(witness, timing).Ticks));
+        var ticksToCoverVote = timing.Token.Ticks * LeastTokens + delay.Ticks * 6;
+        return new TimeSpan(Math.Max(ticksToCoverVote, GetMinimumWaitToOutlastWitness(witness, timing).Ticks));
     }
 
     /// <summary>
-    /// Returns the shortest wait with which a node survives until the witness's timeout, which starts one token after
-    /// the fault. With S as the driver's timeout in whole seconds, two leases last for 2 S minus one and a half
-    /// periods, which is 13/8 S minus 3/8 s.
+    /// Returns the shortest wait with which a node survives on its last lease and its spare lease until the witness's
+    /// timeout, which starts one token after the fault.
     /// </summary>
     internal static TimeSpan GetMinimumWaitToOutlastWitness(WitnessOptions witness, TimingOptions timing)
     {
         const long Second = TimeSpan.TicksPerSecond;
-        // Solve 13/8 S - 3/8 s >= timeout + token for S, rounding up. The wait is four times S.
+        // Let S be the driver's timeout in whole seconds. The two leases last for 2 S minus one and a half periods.
+        // S is a quarter of the wait, rounded down, so a period is less than (S + 1 second) / 4. The leases thus last
+        // for at least 13/8 S - 3/8 seconds, which must cover the witness's timeout plus a token.
+        // Multiplied by 8: 13 S >= 8 (timeout + token) + 3 seconds. Solve for S, rounding up. The wait is 4 S.
         var eighths = 8 * (witness.Timeout + timing.Token).Ticks + 3 * Second;
         var driverSeconds = (eighths + 13 * Second - 1) / (13 * Second);
         return TimeSpan.FromSeconds(4 * driverSeconds);
