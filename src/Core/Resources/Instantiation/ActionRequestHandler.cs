@@ -32,10 +32,11 @@ internal sealed class ActionRequestHandler(
             return;
         }
 
-        // An alias is a resource that may name the same instance. Skip the stop or demotion while an alias is changing.
+        // Drop a stop or demotion while an agent is changing what may be the same instance under another id (an
+        // "alias"). The coordinator repeats the request.
         if (action.Action is AgentAction.Stop or AgentAction.Demote && resources.IsAliasChanging(resource)) return;
 
-        // A request that must wait for the agent call in progress comes back through OnCallEnded.
+        // A request for a stopped resource waits for its monitor to end, and comes back through OnCallEnded.
         if (resource.TryDefer(from, action)) return;
         if (action.Action == AgentAction.Notify)
         {

@@ -334,7 +334,7 @@ internal sealed class AgentCalls(LocalResources resources)
 
         resource.RecordFailure(reply, AgentVerdict.BanFor(reply), effects);
         // A failed stop can get the node reset. If the fault has survived the last watchdog reset, another reset would
-        // not help, so block the resource instead.
+        // not help, so block the resource instead where that is allowed.
         if (resources.WasJustReset) resource.BlockIfBrokenSinceBoot();
         resources.EnterState(resource, ResourceState.StopFailed, effects);
         effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
