@@ -2,7 +2,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Adds the resource manager's remaining kinds of object to a generated cluster: remote nodes, capacities, policies,
-/// templates, tags, tickets, rules and sets. Each is rare enough that L1 and L2 can still judge most resource groups.
+/// templates, tags, tickets, rules and sets. Each is rare enough that the invariants L1 (converges) and L2
+/// (no-needless-fencing) can still judge most resource groups.
 /// </summary>
 internal sealed class AdvancedObjectGenerator
 {
@@ -25,8 +26,8 @@ internal sealed class AdvancedObjectGenerator
         List<YamlNode> resources =
             [.. dependencies.Resources.Items.OfType<YamlMapping>().Select(options.AddRandomOptions)];
         string[] groupIds = [.. resources.OfType<YamlMapping>().Select(each => each.TextOf("id"))];
-        // These are added after the dependencies were generated, because nothing may be colocated with all their
-        // instances.
+        // A unique clone and a bundle are added after the dependencies were generated, because no resource may be
+        // colocated with all their instances.
         if (OneIn(3)) resources.Add(options.DrawUniqueClone("u"));
         if (OneIn(4)) resources.Add(options.DrawBundle("b"));
         if (OneIn(4))
@@ -65,13 +66,14 @@ internal sealed class AdvancedObjectGenerator
         return nodes;
     }
 
+    /// <summary>Returns the highest node number plus one. A node without a number is numbered by position.</summary>
     private static int GetNextNodeNumber(YamlMapping nodes) =>
         nodes.Entries.Select((each, position) =>
             int.TryParse((each.Value as YamlMapping)?.TextOf("number"), out var number) ? number : position).Max() + 1;
 
     private YamlMapping AddProperties(YamlMapping cluster)
     {
-        (string Key, int Rarity, string[] Values)[] all =
+        (string Key, int OneIn, string[] Values)[] all =
         [
             ("no-quorum-policy", 6, ["demote"]),
             ("placement-strategy", 8, ["utilization", "balanced", "minimal"]),
@@ -108,10 +110,12 @@ internal sealed class AdvancedObjectGenerator
     /// </summary>
     private IEnumerable<YamlNode> DrawSetConstraints(string[] groupIds, string[] addedIds)
     {
+        // "t" is the template of t1 and t2, so this constraint keeps the two apart.
         if (addedIds.Contains("t1"))
             yield return CreateMapping(("colocation", "t with t"), ("score", _random.OneOf("-100", "-INFINITY")));
         foreach (var id in addedIds)
         {
+            // The prerequisite is nothing, the tag named "tag", the last group, or either the first or the last group.
             var prerequisite =
                 _random.OneOf("", "", "tag", groupIds[^1], groupIds.Length > 1 ? $"g1 or {groupIds[^1]}" : "g1");
             if (prerequisite != "") yield return CreateMapping(("order", $"{prerequisite} then {id}"));

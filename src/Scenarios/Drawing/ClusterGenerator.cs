@@ -7,6 +7,8 @@ namespace Ocf.Scenarios;
 /// the other parts unchanged for every seed. It never generates options under which no cluster keeps its invariants,
 /// such as disabled fencing or a policy that ignores quorum.
 /// </summary>
+// OneOf draws at random, so an item listed twice is twice as likely. AddUnless omits the key if its first argument is
+// true. AddTime and AddFlag omit the key if the value equals the default, which is their optional last argument.
 internal sealed class ClusterGenerator(IChoices choices, ClusterDraw settings)
 {
     private readonly RandomSource _nodeRandom = new(choices, "cluster", "nodes");
@@ -49,9 +51,11 @@ internal sealed class ClusterGenerator(IChoices choices, ClusterDraw settings)
         {
             var votes = haveEqualVotes ? 1 : _nodeRandom.OneOf(1, 1, 2, 3, 0);
             var drift = _nodeRandom.OneOf("", "", "", "50ppm", "-200ppm");
+            var hasDefaultVotes = votes == 1 || (i == 0 && votes == 0);
+            var number = i * numberStep;
             nodes.Add(names[i], new MappingBuilder()
-                .AddUnless(votes == 1 || (i == 0 && votes == 0), "votes", $"{votes}")
-                .AddUnless(i * numberStep == i, "number", $"{i * numberStep}")
+                .AddUnless(hasDefaultVotes, "votes", $"{votes}")
+                .AddUnless(number == i, "number", $"{number}")
                 .AddUnlessEmpty("clock", new MappingBuilder().AddUnless(drift == "", "drift", drift))
                 .Mapping);
         }

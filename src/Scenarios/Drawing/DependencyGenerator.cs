@@ -16,9 +16,10 @@ internal sealed class DependencyGenerator
         _random = new RandomSource(choices, "cluster", "dependencies");
         foreach (var (index, item) in resources.Items.Index())
         {
+            // The resources are named g1, g2 and so on. Each but the first may depend on a random earlier one.
             var id = $"g{index + 1}";
-            _resources.Add(index == 0 || item is not YamlMapping resource ? item : MaybeClone(resource, id));
-            if (index > 0) AddDependency(id, $"g{_random.Between(1, index)}");
+            _resources.Add(index > 0 && item is YamlMapping resource ? MaybeClone(resource, id) : item);
+            if (index > 0) AddDependency(id, prerequisiteId: $"g{_random.Between(1, index)}");
         }
     }
 
@@ -53,6 +54,7 @@ internal sealed class DependencyGenerator
                 "order", $"{action}{prerequisiteId} then {id}", "kind", _random.OneOf("", "", "Optional", "Serialize"));
     }
 
+    /// <summary>Adds a constraint. An empty <paramref name="value"/> leaves the option at its default.</summary>
     private void AddConstraint(string key, string sentence, string option, string value) => _constraints.Add(
         new MappingBuilder().Add(key, sentence).AddUnless(value == "", option, value).Mapping);
 }

@@ -22,9 +22,7 @@ internal sealed class ScenarioDraft
     public ScenarioDraft(YamlMapping file, IChoices choices, IReadOnlyList<Feature> features)
     {
         File = file;
-        // Each step must be a 'chaos' that leaves its kinds of fault ('mix', 'beyond') and its ending ('then') open.
-        MayChooseFaults = file.ItemsOf("steps").All(step => (step as YamlMapping)?.Find("chaos") is YamlMapping chaos
-            && (chaos.Find("mix") ?? chaos.Find("beyond") ?? chaos.Find("then")) is null);
+        MayChooseFaults = file.ItemsOf("steps").All(IsUnconstrainedChaos);
         var nodes = GetSection(Cluster, "nodes").Entries;
         Nodes = [.. nodes.Select(each => each.Key.Value)];
         Members = [.. Nodes.Where(name => GetSection(GetSection(Cluster, "nodes"), name).Find("remote") is null)];
@@ -150,6 +148,14 @@ internal sealed class ScenarioDraft
 
     public void AddClaim(string kind, string item) =>
         File = File.Put("expect", Append(GetSection(File, "expect"), kind, item));
+
+    /// <summary>
+    /// Returns whether the step is a <c>chaos</c> that sets neither its kinds of fault (<c>mix</c>, <c>beyond</c>) nor
+    /// its ending (<c>then</c>).
+    /// </summary>
+    private static bool IsUnconstrainedChaos(YamlNode step) =>
+        (step as YamlMapping)?.Find("chaos") is YamlMapping chaos
+        && (chaos.Find("mix") ?? chaos.Find("beyond") ?? chaos.Find("then")) is null;
 
     private static YamlMapping Append(YamlMapping mapping, string list, string item) =>
         mapping.PutItems(list, [.. mapping.ItemsOf(list), Parse($"{{{item}}}")]);

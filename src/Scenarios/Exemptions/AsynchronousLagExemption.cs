@@ -11,7 +11,8 @@ internal static class AsynchronousLagExemption
         + "which still counted as streaming, or as within `max_lag`.");
 
     /// <summary>
-    /// Excuses, for S14, a promoted copy that has kept all the writes that the replication mode protects.
+    /// Excuses, for invariant S14 (no-lost-write), a promoted copy that has kept all the writes that the replication
+    /// mode protects.
     /// </summary>
     public static bool Excuses(ITruth truth, DataPromotion promotion) =>
         promotion.RetainedWrites >= promotion.ProtectedWrites && truth.Exempts(Definition);

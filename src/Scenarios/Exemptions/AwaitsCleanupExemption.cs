@@ -6,12 +6,14 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Exempts a resource from recovery if the configuration leaves its failure for an operator to clean up.
 /// </summary>
+/// <remarks>Resources are "tied" if a chain of colocations and orders joins them.</remarks>
 internal static class AwaitsCleanupExemption
 {
     public static Exemption Definition { get; } = new(
         "awaits-cleanup",
-        "A resource has failed whose `on-fail` is `stop` (covers it), `block` (and tied ones) or `standby` (covers "
-        + "the node on which it failed). Or it has run twice, and its `multiple-active` is not `stop_start`.")
+        "A resource has failed, and its `on-fail` leaves that to an operator: `stop` exempts the resource, `block` "
+        + "also the resources tied to it, and `standby` the node on which it failed. Or the resource has run on too "
+        + "many nodes at once, and its `multiple-active` is not `stop_start`.")
     { AwaitsOperator = true };
 
     /// <summary>Returns whether a failure has blocked one of the tied resources.</summary>
@@ -20,7 +22,8 @@ internal static class AwaitsCleanupExemption
             || tiedResources.Exists(each => IsBlockedAfterReset(recovery, each));
 
     /// <summary>
-    /// Returns whether the group is configured to stay stopped after its own failure, or after it has run twice.
+    /// Returns whether the group is configured to stay stopped after its own failure, or after it has run on too many
+    /// nodes at once.
     /// </summary>
     public static bool Covers(RecoveryContext recovery, ResourceGroup group) =>
         !recovery.FindNodesWithFailure(group.Members, OnFail.Stop).IsEmpty
@@ -32,17 +35,19 @@ internal static class AwaitsCleanupExemption
         recovery.FindNodesWithFailure(recovery.Truth.Cluster.Resources, OnFail.Standby);
 
     /// <summary>
-    /// Returns whether a non-promotable clone is blocked: its stop has failed again after a watchdog reset, which
-    /// causes no second reset.
+    /// Returns whether a non-promotable clone with several instances is blocked on some node. The node's watchdog has
+    /// reset it, and the clone's stop has failed there again. That second failure causes no second reset.
     /// </summary>
     private static bool IsBlockedAfterReset(RecoveryContext recovery, Resource resource)
     {
         var isPlainClone = resource.CloneOptions is { IsPromotable: false, Max: not 1 };
+        // Only the simulator (IExactTruth) knows the incarnations of a node.
         if (!isPlainClone || recovery.Truth is not IExactTruth truth) return false;
-        // An incarnation number above one means that the node has restarted.
-        var stuckAfterReset =
-            recovery.FindNodesWithFailedStop([resource]).Where(node => truth.Cluster.FindWatchdog(node) is not null
-            && truth.LifeOf(node) > 1 && !truth.ActiveOn(resource.Index).Contains(node));
+        var stuckAfterReset = recovery.FindNodesWithFailedStop([resource]).Where(node =>
+        {
+            var mayHaveBeenReset = truth.Cluster.FindWatchdog(node) is not null && truth.LifeOf(node) > 1;
+            return mayHaveBeenReset && !truth.ActiveOn(resource.Index).Contains(node);
+        });
         return !stuckAfterReset.IsEmpty;
     }
 }

@@ -7,22 +7,23 @@ internal static class BrokenAgentExemption
 {
     public static Exemption Definition { get; } = new(
         "broken-agent",
-        "A fault of the resource's agent is still in force, or one of its database other than `refuses-sessions`.");
+        "A fault of the resource's agent is still in force, or a fault of its database other than `refuses-sessions`.");
 
     /// <summary>
-    /// For L1 and L11: returns whether an agent of the group is faulty. The lab knows only that something keeps the
-    /// resource from running.
+    /// For the invariants L1 (converges) and L11 (served-during-faults): returns whether an agent of the group is
+    /// faulty. The lab knows only that something keeps the resource from running.
     /// </summary>
     public static bool Covers(RecoveryContext recovery, ResourceGroup group) => group.Members.Any(each =>
         recovery.Truth is IExactTruth exact
             ? Covers(exact, each.Index)
             : recovery.Truth.MayRun(each.Index, recovery.FirstMember) != true);
 
-    /// <summary>For L10: returns whether the resource's agent is faulty.</summary>
+    /// <summary>For invariant L10 (true-conditions): returns whether the resource's agent is faulty.</summary>
     public static bool Covers(IExactTruth truth, int resource) => truth.IsAgentBroken(resource);
 
     /// <summary>
-    /// Excuses, for L8, an outage whose agent was still faulty when the outage should have been noticed.
+    /// Excuses, for invariant L8 (no-false-ok), an outage whose agent was still faulty when the outage should have been
+    /// noticed.
     /// </summary>
     public static bool ExcusesHealth(ITruth truth, long? brokenAt, long noticeCutoff) =>
         brokenAt > noticeCutoff && truth.Exempts(Definition);

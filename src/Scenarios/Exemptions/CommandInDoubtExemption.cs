@@ -10,8 +10,8 @@ internal static class CommandInDoubtExemption
     public static Exemption Definition { get; } = new(
         "command-in-doubt",
         "A standby, ban or disable may or may not be in force: the command that ends it may have been overtaken or "
-        + "lost, or its lifetime ends by the coordinator's clock. An enable or disable of a resource that another "
-        + "operator has removed is not given.");
+        + "lost, or its lifetime ends by the coordinator's clock. Also, the simulated operator does not enable or "
+        + "disable a resource that another operator has removed.");
 
     /// <summary>
     /// Returns the nodes on which the group need not start, because a standby or ban may be in force.
@@ -25,17 +25,23 @@ internal static class CommandInDoubtExemption
     /// <summary>Returns whether the group may be disabled.</summary>
     public static bool Covers(ITruth truth, ResourceGroup group) => !truth.IsWanted(group.Index);
 
-    /// <summary>For L10: returns whether the answer concerns a standby that may or may not be in force.</summary>
+    /// <summary>
+    /// For invariant L10 (true-conditions): returns whether the answer concerns a standby that may or may not be in
+    /// force.
+    /// </summary>
     public static bool Covers(ITruth truth, StatusAnswer answer) =>
         answer is { Fact: "standby", Node: { } node } && truth.MayBeStandby(node);
 
-    /// <summary>Excuses, for S15, a start against a prohibition that a later command may have replaced.</summary>
+    /// <summary>
+    /// Excuses, for invariant S15 (no-forbidden-start), a start against a prohibition that a later command may have
+    /// replaced.
+    /// </summary>
     public static bool ExcusesStart(ITruth truth, Prohibition prohibition) =>
         prohibition.MayBeReplaced && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for L1, not issuing an enable or disable for a resource that is being removed. An enable would start
-    /// something that no node can stop any more.
+    /// Excuses, for invariant L1 (converges), not issuing an enable or disable for a resource that is being removed. An
+    /// enable would start something that no node can stop any more.
     /// </summary>
     public static bool ExcusesOmission(ITruth truth, OperatorAction action, bool isBeingRemoved) =>
         action is OperatorAction.Enable or OperatorAction.Disable && isBeingRemoved && truth.Exempts(Definition, "L1");

@@ -10,6 +10,8 @@ internal static class DepartedHolderExemption
         "A leaving node has stopped everything and was let go, but its daemon has not ended. It starts nothing again, "
         + "so a move does not wait for its lease. Covers only that lease, and no resource.");
 
-    /// <summary>For S16: returns whether the holder of the lease has left, or was allowed to leave.</summary>
+    /// <summary>
+    /// For invariant S16 (one-site): returns whether the holder of the lease has left, or was allowed to leave.
+    /// </summary>
     public static bool Covers(IServiceTruth site, NodeId holder) => site.IsLetGo(holder);
 }

@@ -17,11 +17,16 @@ internal static class DetachedNodeExemption
     public static bool BlocksRecovery(RecoveryContext recovery)
     {
         if (recovery.Truth is not IExactTruth truth) return false;
+        // The core is the set of healthy nodes that should form the cluster.
         var unfenced = (truth.Detached - recovery.Core)
             .Where(node => !recovery.IsConfirmedByOperator(node) && StaysDetached(truth, node));
         return !unfenced.IsEmpty;
     }
 
+    /// <summary>
+    /// Returns whether the cluster leaves the detached node unfenced. A fencing level with a watchdog or kdump cannot
+    /// fence it: a detached node has stopped its watchdog, and kdump only confirms a crash.
+    /// </summary>
     private static bool StaysDetached(IExactTruth truth, NodeId node) =>
         truth.IsInMaintenance(node) || !truth.Cluster.Properties.FencingEnabled
         || truth.Cluster.LevelsOf(node).All(level => level.Devices.Any(each => each.IsWatchdog || each.IsKdump));

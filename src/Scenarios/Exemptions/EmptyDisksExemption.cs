@@ -8,8 +8,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// A view's newcomers are the members whose store was empty or rolled back. A newcomer's vote counts only once its
-/// store has caught up. <c>ExpectedWinners</c> predicts quorum under zones or rules such as a witness, and is null
-/// without them.
+/// store has caught up. <c>ExpectedWinners</c> predicts which nodes get quorum under zones or under a quorum rule such
+/// as a witness. It is null if the cluster has neither.
 /// </remarks>
 internal static class EmptyDisksExemption
 {
@@ -28,9 +28,9 @@ internal static class EmptyDisksExemption
         MayWaitForDegradedMember(truth, core, degraded) && truth.Exempts(Definition);
 
     /// <summary>
-    /// Returns whether the core lacks quorum when only nodes that have joined and kept their disks are counted. Only a
-    /// majority of the other nodes can tell what a node promised on a lost disk, and until then its vote does not
-    /// count.
+    /// Returns whether the core lacks quorum when only the nodes that are in <paramref name="joined"/> and have kept
+    /// their disks are counted. A node that has lost its disk has forgotten its promises. Its vote does not count until
+    /// a majority of the other nodes has told it of them.
     /// </summary>
     private static bool LacksQuorumWithoutEmptyDisks(ITruth truth, NodeSet core, NodeSet joined)
     {
@@ -57,7 +57,7 @@ internal static class EmptyDisksExemption
 
     /// <summary>
     /// Returns whether nodes without a vote may be waiting outside the view, because quorum needs a member whose disk
-    /// is degraded (a-first-start-beside-a-stalled-disk-keeps-quorum).
+    /// is degraded (scenario <c>a-first-start-beside-a-stalled-disk-keeps-quorum</c>).
     /// </summary>
     private static bool MayWaitForDegradedMember(ITruth truth, NodeSet core, NodeSet degraded)
     {

@@ -4,12 +4,16 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts the consequences of a failed stop on a node that is not fenced for it.</summary>
+/// <remarks>
+/// Resources are "tied" if a chain of colocations and orders joins them. The core is the set of healthy nodes that
+/// should form the cluster.
+/// </remarks>
 internal static class FailedStopExemption
 {
     public static Exemption Definition { get; } = new(
         "failed-stop",
-        "A stop has failed on a node that is not fenced. Covers that node, the resource and tied ones while the "
-        + "others cannot fence it, and the ticket that the resource needs.")
+        "A stop has failed on a node that is not fenced. While the others cannot fence that node, this exempts the "
+        + "node, the resource and the resources tied to it. It also exempts the ticket that the resource needs.")
     { AwaitsOperator = true };
 
     /// <summary>
@@ -30,15 +34,20 @@ internal static class FailedStopExemption
             truth.Cluster.Properties.FencingEnabled
                 && new WorkingCoreFinder(truth).HasMajority(recovery.Core - failedStopNodes);
         if (!canFence) return failedStopNodes;
-        return recovery.FindNodesWithFailedStop(truth.Cluster.Resources.Where(each => each.OnFail.Stop != OnFail.Fence))
-            | failedStopNodes.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
+        var resourcesThatDoNotFence = truth.Cluster.Resources.Where(each => each.OnFail.Stop != OnFail.Fence);
+        var unfencedByPolicy = recovery.FindNodesWithFailedStop(resourcesThatDoNotFence);
+        var underMaintenance = failedStopNodes.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
+        return unfencedByPolicy | underMaintenance;
     }
 
-    /// <summary>For S16: returns whether a failed stop may have left the resource running on that node.</summary>
+    /// <summary>
+    /// For invariant S16 (one-site): returns whether a failed stop may have left the resource running on that node.
+    /// </summary>
     public static bool Covers(ITruth site, Resource resource, NodeId node) => site.MayBeStuck(resource.Index, node);
 
     /// <summary>
-    /// Excuses, for L7, a vacant ticket while a member of the site may still run the resources of a revoked lease.
+    /// Excuses, for invariant L7 (site-fails-over), a vacant ticket while a member of the site may still run the
+    /// resources of a revoked lease.
     /// </summary>
     public static bool ExcusesRevokedLease(ITruth truth, ITruth site)
     {

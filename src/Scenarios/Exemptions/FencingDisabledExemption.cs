@@ -6,6 +6,7 @@ namespace Ocf.Scenarios;
 /// Exempts a resource that is still active outside the core (the healthy nodes that should form the cluster), where
 /// nothing stops it because fencing is disabled.
 /// </summary>
+/// <remarks>Resources are "tied" if a chain of colocations and orders joins them.</remarks>
 internal static class FencingDisabledExemption
 {
     public static Exemption Definition { get; } = new(

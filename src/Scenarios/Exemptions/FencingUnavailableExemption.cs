@@ -12,8 +12,9 @@ internal static class FencingUnavailableExemption
 {
     public static Exemption Definition { get; } = new(
         "fencing-unavailable",
-        "A node that must be fenced or unfenced first cannot be: its device is missing, only kdump, or fails the "
-        + "requests of a member, or a heuristic forbids it to each member. L3 and L7 wait for any unfenced node.")
+        "A node must first be fenced or unfenced, and cannot be. Its device is missing, is only kdump, or fails the "
+        + "requests of a member; or a heuristic forbids every member to fence. For L3 and L7, any unfenced node "
+        + "is an excuse.")
     { AwaitsOperator = true };
 
     /// <summary>Returns whether a node that must first be fenced or unfenced has no device, or a failing one.</summary>
@@ -22,7 +23,7 @@ internal static class FencingUnavailableExemption
         var truth = recovery.Truth;
         if (!truth.Cluster.Properties.FencingEnabled) return false;
         var mustBeFenced = recovery.FindNodesToFence();
-        var nodesWithDevice = recovery.FindFenceableNodes(_ => NodeSet.Empty);
+        var nodesWithDevice = recovery.FindFenceableNodes(unreachableTargets: _ => NodeSet.Empty);
         if (!nodesWithDevice.Contains(mustBeFenced)) return true;
 
         // A device that leaves the power on cuts a node's storage or network, and must also unfence the node later.
@@ -31,7 +32,9 @@ internal static class FencingUnavailableExemption
             || (device.LeavesPower && CannotUnfence(truth, recovery.Core, device)));
     }
 
-    /// <summary>Excuses, for L3, a vacant election that waits for a lost node to be fenced.</summary>
+    /// <summary>
+    /// Excuses, for invariant L3 (operators-answered), a vacant election that waits for a lost node to be fenced.
+    /// </summary>
     public static bool ExcusesVacancy(IExactTruth truth, NodeSet members)
     {
         if (!truth.Cluster.Properties.FencingEnabled) return false;
@@ -40,7 +43,8 @@ internal static class FencingUnavailableExemption
     }
 
     /// <summary>
-    /// Excuses, for L7, a vacant ticket while a lost node of the site may still run the resources of a revoked lease.
+    /// Excuses, for invariant L7 (site-fails-over), a vacant ticket while a lost node of the site may still run the
+    /// resources of a revoked lease.
     /// </summary>
     public static bool ExcusesRevokedLease(ITruth truth, IServiceTruth site)
     {

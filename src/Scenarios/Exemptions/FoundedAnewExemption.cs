@@ -8,9 +8,10 @@ internal static class FoundedAnewExemption
 {
     public static Exemption Definition { get; } = new(
         "founded-anew",
-        "A majority has empty disks, no evidence of the cluster beside its cluster files or in them, and no contact "
-        + "with a node that has data; or all nodes have empty disks, and a removed one with data is added again. The "
-        + "empty cluster that they have founded keeps the nodes with data out and fences them.");
+        "Nodes with empty disks have founded a new cluster, which keeps the nodes with data out and fences them. "
+        + "Either they are a majority that has no evidence of the old cluster, in or beside its cluster files, and no "
+        + "contact with a node that has data. Or all nodes have empty disks, and a removed node with data is added "
+        + "again.");
 
     /// <summary>
     /// This exemption as an entry of <see cref="UndetectableFaults.All"/>, triggered by a change of disk.
@@ -27,8 +28,8 @@ internal static class FoundedAnewExemption
     public static bool Excuses(ITruth truth) => truth.Exemptions.Quorums.WasFoundedAgain && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for S4, a protocol level that an absent node does not support. Founders with empty disks begin at their
-    /// newest level, and learn of an older node only when a node with data joins them
+    /// Excuses, for invariant S4 (view-agreement), a protocol level that an absent node does not support. Founders with
+    /// empty disks begin at their newest level, and learn of an older node only when a node with data joins them
     /// (a-majority-on-new-disks-founds-a-cluster-at-its-own-level).
     /// </summary>
     public static bool ExcusesUnsupportedLevel(

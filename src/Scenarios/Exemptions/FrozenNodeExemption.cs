@@ -14,15 +14,18 @@ internal static class FrozenNodeExemption
         + "off. Covers its clients' locks until one lease later, and the resources of a ticket for `acquire-after`.");
 
     /// <summary>
-    /// Excuses, for S7, a late holder. The caller must have checked <see cref="HolderExemptions.IsFrozenNode"/> for its
-    /// node.
+    /// Excuses, for invariant S7 (lock-exclusion), a late holder. The caller must have checked
+    /// <see cref="HolderExemptions.IsFrozenNode"/> for its node.
     /// </summary>
     public static bool ExcusesLateHolder(ITruth truth) => truth.Exempts(Definition, "S7");
 
     /// <summary>
-    /// For S16: returns whether the daemon was unresponsive at some point in the period in which it had to stop the
-    /// resources.
+    /// For invariant S16 (one-site): returns whether the daemon was unresponsive at some point in the period in which
+    /// it had to stop the resources.
     /// </summary>
-    public static bool Covers(ITicketTruth tickets, NodeId node, long stopDueSince) =>
-        !(tickets.ResponsiveSince(node) < stopDueSince);
+    public static bool Covers(ITicketTruth tickets, NodeId node, long stopDueSince)
+    {
+        var wasResponsiveThroughout = tickets.ResponsiveSince(node) < stopDueSince;
+        return !wasResponsiveThroughout;
+    }
 }

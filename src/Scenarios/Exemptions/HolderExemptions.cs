@@ -3,8 +3,8 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The two cases in which invariant S7 allows a second client to hold an exclusive entry: a pair without fencing, and a
-/// frozen node.
+/// The two cases in which invariant S7 (lock-exclusion) allows a second client to hold an exclusive entry: a pair
+/// without fencing, and a frozen node.
 /// </summary>
 public static class HolderExemptions
 {

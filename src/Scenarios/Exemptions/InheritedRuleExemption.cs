@@ -7,9 +7,10 @@ internal static class InheritedRuleExemption
 {
     public static Exemption Definition { get; } = new(
         "inherited-rule",
-        "Members that name no rule may lack quorum by the rule of a member that is gone. They must still agree.");
+        "A process group whose members name no quorum rule may lack quorum under the rule of a member that has left. "
+        + "The members must still agree on whether they have quorum.");
 
-    /// <summary>Excuses a group without quorum whose rule is any other than dynamic voting.</summary>
+    /// <summary>Excuses a group without quorum, unless its rule is dynamic voting (<c>LastView</c>).</summary>
     /// <param name="truth">The ground truth of the run.</param>
     /// <param name="ruleInDoubt">
     /// The group's rule, if its members received "no quorum" where either answer could be right; otherwise null.

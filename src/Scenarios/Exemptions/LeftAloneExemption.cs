@@ -23,15 +23,18 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         + "missing, so it cannot be stopped first. A failed stop excuses only what a lease ends, or what is on "
         + "another node.");
 
-    /// <summary>Excuses, for L1, the placement of a group that is tied to an unmanaged one.</summary>
+    /// <summary>
+    /// Excuses, for invariant L1 (converges), the placement of a group that is tied to an unmanaged one.
+    /// </summary>
     public static bool ExcusesPlacement(IServiceTruth truth, ResourceGroup group) =>
         RelatedGroups.Find(group, truth.Cluster)
             .Exists(each => !truth.Nodes.Where(node => truth.MayBeUnmanagedOn(each.Index, node)).IsEmpty)
         && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for S17, an action that breaks a constraint because <paramref name="other"/>, the constraint's other
-    /// resource, could not first be stopped or demoted on <paramref name="node"/>.
+    /// Excuses, for invariant S17 (constraints-hold), an action that breaks a constraint because
+    /// <paramref name="other"/>, the constraint's other resource, could not first be stopped or demoted on
+    /// <paramref name="node"/>.
     /// </summary>
     /// <param name="files">The configurations that some node may still have.</param>
     public bool Excuses(StartedAction begun, InRole other, NodeId node, IEnumerable<ClusterConfiguration> files)
@@ -42,8 +45,9 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
         var hasFailed = truth.Resource(other.Resource).HasFailedIn(node, truth.LifeOf(node))
             || group.Members.Any(each => each.Index > other.Resource && truth.MayBeStuck(each.Index, node));
         var isStopOrDemotion = begun.Action is AgentAction.Stop or AgentAction.Demote;
-        // Usually a failure of the other resource is an excuse. It is not when the action stops or demotes what an
-        // unpromoted instance on the same node depends on, unless the end of a ticket's lease may have forced that.
+        // A failure of the other resource is usually an excuse. The exception: the other resource is unpromoted, and
+        // the action stops or demotes its prerequisite on the same node. Even then it is an excuse if the cluster has
+        // arbitrated tickets, because the end of a ticket's lease may have forced the action.
         var removesLocalPrerequisite = isStopOrDemotion && node == begun.Node && !other.IsPromoted;
         var doesFailureExcuse = !removesLocalPrerequisite || cluster.ArbitratedTickets.Count > 0;
         var isLeftAlone =

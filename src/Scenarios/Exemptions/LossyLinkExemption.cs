@@ -11,8 +11,8 @@ internal sealed class LossyLinkExemption(IExactTruth truth)
 
     public static Exemption Definition { get; } = new(
         "lossy-link",
-        "Loss is measured by a sample. If only a loss below 50 % tells the two ends of a broken link apart, either "
-        + "end may be fenced, but only one.");
+        "Packet loss is measured by sampling. If the two ends of a broken link differ only by a loss below 50 %, "
+        + "the sample may blame either end. Either end may then be fenced, but not both.");
 
     /// <summary>The last node that was fenced under this exemption.</summary>
     public NodeId LastFencedNode => _lastGrant.Target;

@@ -16,11 +16,14 @@ internal static class MissedChangeExemption
         + "stop their resources.")
     { AwaitsOperator = true };
 
-    /// <summary>Excuses, for L1, a core without quorum.</summary>
+    /// <summary>Excuses, for invariant L1 (converges), a core without quorum.</summary>
     public static bool Excuses(ITruth truth, NodeSet core) =>
         (MayHaveMissedNodeChange(truth, core) || HasMissedVoteChange(truth, core)) && truth.Exempts(Definition);
 
-    /// <summary>For L2: returns whether an incomplete change of votes explains the node's loss of quorum.</summary>
+    /// <summary>
+    /// For invariant L2 (no-needless-fencing): returns whether an incomplete change of votes explains the node's loss
+    /// of quorum.
+    /// </summary>
     public static bool CoversLostQuorum(ITruth truth, NodeId node)
     {
         if (truth.ViewOf(node) is not { Level: >= FeatureLevel.VoteChanges } view) return false;

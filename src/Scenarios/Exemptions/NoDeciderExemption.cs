@@ -11,11 +11,13 @@ internal static class NoDeciderExemption
         "A branch may stay prepared, or an election vacant, while no healthy node has quorum, one of a pair may not "
         + "commit alone, or only absent nodes may have the replicated state.");
 
-    /// <summary>Excuses, for S8, a transaction branch that stays prepared.</summary>
+    /// <summary>Excuses, for invariant S8 (atomic-transactions), a transaction branch that stays prepared.</summary>
     public static bool ExcusesUndecidedTransaction(IExactTruth truth) =>
         truth.Cluster.MemberNodes.Where(node => CanDecideTransaction(truth, node)).IsEmpty && truth.Exempts(Definition);
 
-    /// <summary>Excuses, for L3, an election that stays vacant for a client on that node.</summary>
+    /// <summary>
+    /// Excuses, for invariant L3 (operators-answered), an election that stays vacant for a client on that node.
+    /// </summary>
     public static bool ExcusesVacancy(IExactTruth truth, NodeId node) =>
         !CanCommit(truth, node) && truth.Exempts(Definition);
 

@@ -10,17 +10,19 @@ internal static class NotAdmittedExemption
 {
     public static Exemption Definition { get; } = new(
         "not-admitted",
-        "A node on probation stays out although its links have healed, so a fencing that is not confirmed yet is "
-        + "repeated. Or a primary follows its dependents off a node that may start none, because it cannot be fenced.");
+        "A node on probation stays out of the view although its links have healed, so an unconfirmed fencing of it "
+        + "is repeated. Or a node may start no resources because it cannot be fenced, so a primary leaves that node "
+        + "to follow its dependents.");
 
-    /// <summary>Excuses, for L2, the fencing of a node on probation.</summary>
+    /// <summary>Excuses, for invariant L2 (no-needless-fencing), the fencing of a node on probation.</summary>
     public static bool ExcusesFencing(ITruth truth, NodeChangeTracker causes, NodeId target) =>
         causes.OnProbation.Contains(target) && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for L5, the demotion of a primary on a node that is not admitted to start its dependents.
+    /// Excuses, for invariant L5 (no-needless-demotion), the demotion of a primary on a node that is not admitted to
+    /// start its dependents.
     /// </summary>
-    /// <param name="tied">The group of the primary, and those that are tied to it.</param>
+    /// <param name="tied">The primary's group, and the groups that colocations and orders join to it.</param>
     public static bool ExcusesDemotion(ITruth truth, NodeChangeTracker causes, List<ResourceGroup> tied, NodeId node) =>
         tied.Count > 1 && causes.Unfenceable.Contains(node) && truth.Exempts(Definition);
 }

@@ -10,9 +10,13 @@ internal static class OutOfReachExemption
 {
     public static Exemption Definition { get; } = new(
         "out-of-reach",
-        "A resource stops before a dependent on another node, which its coordinator has lost, or because its own node "
-        + "has no coordinator to wait for.");
+        "A resource stops before its dependent on another node does. Either the coordinator has lost that other node, "
+        + "or the resource's own node has no coordinator to wait for.");
 
-    public static bool Excuses(ITruth truth, StartedAction begun, NodeId node) =>
-        node != begun.Node && !(begun.Order.Members | begun.Order.Remotes).Contains(node) && truth.Exempts(Definition);
+    /// <summary>Excuses a stop while the dependent still runs on <paramref name="node"/>.</summary>
+    public static bool Excuses(ITruth truth, StartedAction begun, NodeId node)
+    {
+        var isOutsideView = node != begun.Node && !(begun.Order.Members | begun.Order.Remotes).Contains(node);
+        return isOutsideView && truth.Exempts(Definition);
+    }
 }

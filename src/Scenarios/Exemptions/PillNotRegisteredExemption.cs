@@ -28,8 +28,13 @@ internal static class PillNotRegisteredExemption
         : NodeSet.Empty;
 
     /// <summary>Returns whether a node that must be fenced has only devices on which it has not registered.</summary>
-    private static bool LacksRegistration(IExactTruth truth, RecoveryContext recovery) => recovery.FindNodesToFence()
-        .Overlaps(recovery.FindFenceableNodes(_ => NodeSet.Empty) - recovery.FindFenceableNodes(truth.UnregisteredOn));
+    private static bool LacksRegistration(IExactTruth truth, RecoveryContext recovery)
+    {
+        var nodesToFence = recovery.FindNodesToFence();
+        var nodesWithDevice = recovery.FindFenceableNodes(unreachableTargets: _ => NodeSet.Empty);
+        var nodesWithUsableDevice = recovery.FindFenceableNodes(unreachableTargets: truth.UnregisteredOn);
+        return nodesToFence.Overlaps(nodesWithDevice - nodesWithUsableDevice);
+    }
 
     /// <summary>
     /// Returns whether startup fencing waits for a node that has never joined, and has never read its pills.

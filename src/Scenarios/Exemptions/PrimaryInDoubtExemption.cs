@@ -5,6 +5,9 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Exempts a process group with dynamic voting that lacks quorum because it cannot know its last primary.
 /// </summary>
+/// <remarks>
+/// With dynamic voting (<c>LastView</c>), the last primary is the set of nodes with which the group last had quorum.
+/// </remarks>
 internal static class PrimaryInDoubtExemption
 {
     public static Exemption Definition { get; } = new(

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Selects among the exemptions of L2 under which a healthy node may lose its quorum. An exemption is counted only when
-/// that loss causes a stop.
+/// Selects among the exemptions of invariant L2 (no-needless-fencing) under which a healthy node may lose its quorum.
+/// An exemption is counted only when that loss causes a stop.
 /// </summary>
 internal sealed class QuorumLossExemptions(IServiceTruth truth)
 {

@@ -4,6 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts a majority that lacks quorum because a quorum rule may have given it to absent nodes.</summary>
+/// <remarks>
+/// <c>lms</c> is the arbiter's last-man-standing algorithm. The core is the set of healthy nodes that should form the
+/// cluster. <c>ExpectedWinners</c> predicts which nodes get quorum under the quorum rules.
+/// </remarks>
 internal static class QuorumMovedExemption
 {
     public static Exemption Definition { get; } = new(
@@ -12,17 +16,21 @@ internal static class QuorumMovedExemption
         + "of `lms` is faulty or not enrolled, or a change of rules, zones or votes may be incomplete.")
     { AwaitsOperator = true };
 
-    /// <summary>Excuses, for L1, a core without quorum.</summary>
+    /// <summary>Excuses, for invariant L1 (converges), a core without quorum.</summary>
     public static bool Excuses(ITruth truth, NodeSet core) => core.Where(truth.Quorate).IsEmpty
         && truth.Exemptions.Quorums.ExpectedWinners?.MustGetQuorum(core) == false && truth.Exempts(Definition);
 
     /// <summary>
-    /// For L2: returns whether the <c>lms</c> arbiter is faulty or was faulty within its timeout, which explains a loss
-    /// of quorum.
+    /// For invariant L2 (no-needless-fencing): returns whether the <c>lms</c> arbiter is faulty or was faulty within
+    /// its timeout, which explains a loss of quorum.
     /// </summary>
-    public static bool CoversLostQuorum(IServiceTruth truth, NodeId node) =>
-        truth.Cluster.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms } device
-        && truth.Witness is { LastFaultChangeAt: >= 0 } witness
-        && !(witness.IsReachableFrom(node)
-            && truth.HasLastedLongEnough(witness.LastFaultChangeAt + device.Timeout.Ticks));
+    public static bool CoversLostQuorum(IServiceTruth truth, NodeId node)
+    {
+        if (truth.Cluster.Quorum.Device is not { Algorithm: DeviceAlgorithm.Lms } device) return false;
+        // A negative time means that the arbiter has never had a fault.
+        if (truth.Witness is not { LastFaultChangeAt: >= 0 } witness) return false;
+        var hasArbiterRecovered = witness.IsReachableFrom(node)
+            && truth.HasLastedLongEnough(witness.LastFaultChangeAt + device.Timeout.Ticks);
+        return !hasArbiterRecovered;
+    }
 }

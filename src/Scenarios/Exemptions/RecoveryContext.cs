@@ -5,8 +5,9 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The context in which the exemptions of L1, L7 and L11 judge why a resource group is not running. The core is the set
-/// of healthy nodes that is expected to run it.
+/// The context in which the exemptions of the invariants L1 (converges), L7 (site-fails-over) and
+/// L11 (served-during-faults) judge why a resource group is not running. The core is the set of healthy nodes that is
+/// expected to run it.
 /// </summary>
 /// <param name="mayHoldLock">The nodes that may have left under <c>shutdown-lock</c>.</param>
 internal sealed class RecoveryContext(

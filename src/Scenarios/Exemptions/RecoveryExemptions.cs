@@ -6,7 +6,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Applies the exemptions for a resource group that is not running although it could, in a fixed order. Each exemption
-/// names some nodes on which the group is then not required to run. Used by the checkers of L1, L7 and L11.
+/// names some nodes on which the group is then not required to run. Used by the checkers of the invariants
+/// L1 (converges), L7 (site-fails-over) and L11 (served-during-faults).
 /// </summary>
 /// <remarks>
 /// <c>Allows</c> only asks whether an exemption is permitted. <c>Grant</c> and <c>Exempts</c> also count it against the

@@ -28,8 +28,8 @@ internal static class ReplicatedStateLostExemption
         truth is IServiceTruth { MayHaveLostState: true } && truth.Exempts(Definition, invariant);
 
     /// <summary>
-    /// For L1: returns the nodes whose cluster file differs from the ground truth. The ground truth includes the last
-    /// change that any node applied, and that change may have been lost with the stores.
+    /// For invariant L1 (converges): returns the nodes whose cluster file differs from the ground truth. The ground
+    /// truth includes the last change that any node applied, and that change may have been lost with the stores.
     /// </summary>
     public static NodeSet FindExemptNodes(ITruth truth, NodeSet nodes) =>
         truth is IServiceTruth { MayHaveLostState: true } exact

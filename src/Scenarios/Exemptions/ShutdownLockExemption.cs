@@ -15,6 +15,8 @@ internal static class ShutdownLockExemption
     {
         var truth = recovery.Truth;
         var leaving = truth.Cluster.Properties.ShutdownLock ? truth.Exemptions.Commands.Leaving : NodeSet.Empty;
+        // The core is the set of healthy nodes that should form the cluster. A lock may be held by a node that has left
+        // the core, or by a node of the core that is leaving now.
         var lockHolders = (recovery.MayHoldLock - recovery.Core) | (recovery.Core & leaving);
         return group.CloneOptions is null
             && group.Members.Any(each => truth.Resource(each.Index).StartedOn.Overlaps(lockHolders));

@@ -22,7 +22,10 @@ internal sealed class SlowLeaseClockExemption(ITruth truth)
         else if (_slowUntil.GetValueOrDefault(name) == StillSlow) _slowUntil[name] = truth.Now;
     }
 
-    /// <summary>For S16: returns whether a clock of the site was slow within the ticket's reservation period.</summary>
+    /// <summary>
+    /// For invariant S16 (one-site): returns whether a clock of the site was slow within the ticket's reservation
+    /// period.
+    /// </summary>
     public bool Covers(IServiceTruth site, ArbitratedTicket ticket) =>
         _slowUntil.TryGetValue(site.Cluster.Name, out var slowUntil)
             && slowUntil > truth.Now - ticket.ReservationTime.Ticks;

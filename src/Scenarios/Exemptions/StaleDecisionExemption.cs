@@ -10,23 +10,30 @@ internal static class StaleDecisionExemption
         "A node acts on what was decided before a command, a commit or the loss of quorum reached it: in an earlier "
         + "view, or for the one or two tokens that a disk may hold an action back.");
 
-    /// <summary>Excuses, for L3, a node that acts in a view from before the command.</summary>
+    /// <summary>
+    /// Excuses, for invariant L3 (operators-answered), a node that acts in a view from before the command.
+    /// </summary>
     public static bool ExcusesEarlierView(ITruth truth, bool isInEarlierView) =>
         isInEarlierView && truth.Exempts(Definition, "L3");
 
     /// <summary>
-    /// Excuses, for S3, a start just after a loss of quorum, because a slow disk may delay a start for up to a token.
+    /// Excuses, for invariant S3 (single-dc), a start just after a loss of quorum, because a slow disk may delay a
+    /// start for up to a token.
     /// </summary>
     public static bool ExcusesStartWithoutQuorum(ITruth truth, long? quorateAt) =>
         truth.Now - quorateAt <= truth.Cluster.Timing.Token.Ticks
         && truth.Cluster.Properties.NoQuorumPolicy != NoQuorumPolicy.Ignore && truth.Exempts(Definition);
 
-    /// <summary>Excuses, for S17, an action if a fault or command has occurred since it was ordered.</summary>
+    /// <summary>
+    /// Excuses, for invariant S17 (constraints-hold), an action if a fault or command has occurred since it was
+    /// ordered.
+    /// </summary>
     public static bool ExcusesOrder(IServiceTruth truth, ActionRequest order) =>
         truth.LastFaultAt >= order.At && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for S15, a start that may have been decided before the ticket change, ban or disable was committed.
+    /// Excuses, for invariant S15 (no-forbidden-start), a start that may have been decided before the ticket change,
+    /// ban or disable was committed.
     /// </summary>
     public static bool ExcusesStart(IServiceTruth truth, ActionRequest order, Prohibition prohibition) =>
         MayPrecedeProhibition(truth, order, prohibition) && truth.Exempts(Definition);
@@ -37,6 +44,7 @@ internal static class StaleDecisionExemption
     /// </summary>
     public static bool MayPrecedeProhibition(IServiceTruth truth, ActionRequest order, Prohibition prohibition)
     {
+        // Different views decide the question. Within one view, compare the times, allowing two tokens for delays.
         var viewOrder = order.View.CompareTo(prohibition.View);
         if (viewOrder != 0) return viewOrder < 0;
         var earliestDecisionTime = order.At - 2 * truth.Cluster.Timing.Token.Ticks;

@@ -13,10 +13,11 @@ internal static class StateNotCurrentExemption
 {
     public static Exemption Definition { get; } = new(
         "state-not-current",
-        "The last node of a pair has not caught up since it met its peer, which covers all starts. Or it has "
-        + "started alone without fencing or `startup-fencing`, or a majority needs a new disk that has not caught up. "
-        + "That covers promotions, and resources that need the replicated state or are tied to one that does. Half of "
-        + "a pair without fencing also promotes no instance that has started since its peer was lost.")
+        "The last node of a pair has not caught up since it met its peer, and so need not start anything. Or that "
+        + "node has started alone without fencing or `startup-fencing`, or a majority needs a new disk that has not "
+        + "caught up. These two cases exempt promotions, and resources that need the replicated state or are tied to "
+        + "one that does. Half of a pair without fencing also promotes no instance that has started since its peer "
+        + "was lost.")
     { AwaitsOperator = true };
 
     /// <summary>
@@ -48,7 +49,7 @@ internal static class StateNotCurrentExemption
     /// <summary>
     /// Returns whether the instance on that node may lack a promotion score. An instance sets its score when it starts,
     /// and one node of a pair without fencing cannot commit it
-    /// (the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation).
+    /// (scenario <c>the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation</c>).
     /// </summary>
     private static bool MayLackPromotionScore(RecoveryContext recovery, ResourceGroup group, NodeId node)
     {

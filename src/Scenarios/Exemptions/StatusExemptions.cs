@@ -5,7 +5,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Tries, in a fixed order, the exemptions under which a node's status may differ from the ground truth (L10).
+/// Tries, in a fixed order, the exemptions under which a node's status may differ from the ground truth
+/// (L10 (true-conditions)).
 /// </summary>
 internal static class StatusExemptions
 {

@@ -25,7 +25,7 @@ internal static class SurvivorGivenUpExemption
     public static bool Excuses(ITruth truth, bool isGivenUp, string? invariant = null) =>
         isGivenUp && truth.Exempts(Definition, invariant);
 
-    /// <summary>Excuses, for S3, a view that no disk remembers after a recovery.</summary>
+    /// <summary>Excuses, for invariant S3 (single-dc), a view that no disk remembers after a recovery.</summary>
     public static bool ExcusesForgottenView(ITruth truth) => Excuses(truth, truth.Exemptions.Quorums.WasRecovered);
 
     /// <summary>
@@ -41,7 +41,9 @@ internal static class SurvivorGivenUpExemption
         return Excuses(truth, hasSkippedEpochs || isRecoveryBetween);
     }
 
-    /// <summary>Excuses, for S6, a leader that continues without a committed entry.</summary>
+    /// <summary>
+    /// Excuses, for invariant S6 (state-agreement), a leader that continues without a committed entry.
+    /// </summary>
     public static bool ExcusesSkippedCommit(ITruth truth)
     {
         var quorums = truth.Exemptions.Quorums;
@@ -50,7 +52,8 @@ internal static class SurvivorGivenUpExemption
     }
 
     /// <summary>
-    /// Excuses, for L3, a confirmed command that is missing on the node of a pair that has taken over.
+    /// Excuses, for invariant L3 (operators-answered), a confirmed command that is missing on the node of a pair that
+    /// has taken over.
     /// </summary>
     public static bool ExcusesTakeover(ITruth truth, ClusterConfiguration cluster)
     {
@@ -59,7 +62,7 @@ internal static class SurvivorGivenUpExemption
         return Excuses(truth, isGivenUp, invariant: "L3");
     }
 
-    /// <summary>Excuses, for S14, a promoted copy that lacks writes.</summary>
+    /// <summary>Excuses, for invariant S14 (no-lost-write), a promoted copy that lacks writes.</summary>
     /// <param name="wasForced">Whether an operator has previously forced a promotion of that resource.</param>
     public static bool ExcusesLostWrites(IServiceTruth truth, DataPromotion promotion, bool wasForced) =>
         Excuses(

@@ -15,14 +15,16 @@ internal static class SwitchoverWithoutStopExemption
         + "by a standby. It reports the unpromoted role, so another instance is promoted beside it.");
 
     /// <summary>
-    /// Excuses, for S1 and S2, too many promoted instances if the surplus consists only of such demoted primaries.
+    /// Excuses, for the invariants S1 (no-split-brain) and S2 (fence-before-takeover), too many promoted instances if
+    /// the surplus consists only of such demoted primaries.
     /// </summary>
     public static bool Excuses(ITruth truth, Resource resource, NodeSet promoted) =>
         (promoted - truth.Promotion(resource.Index).SwitchedOver).Count <= resource.MaxPromoted
         && truth.Exempts(Definition);
 
     /// <summary>
-    /// For L10: returns whether the answer concerns the promoted role of a resource that has such a demoted primary.
+    /// For invariant L10 (true-conditions): returns whether the answer concerns the promoted role of a resource that
+    /// has such a demoted primary.
     /// </summary>
     public static bool Covers(ITruth truth, StatusAnswer answer) =>
         answer.Fact is "promoted" or "primary" && !truth.Promotion(answer.Resource).SwitchedOver.IsEmpty;

@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Lists how a site uses an arbitrated ticket (by holding its lease or running its resources), and which exemption of
-/// S16 covers each use.
+/// invariant S16 (one-site) covers each use.
 /// </summary>
 internal sealed class TicketUsageTracker(ITruth truth)
 {
@@ -33,8 +33,12 @@ internal sealed class TicketUsageTracker(ITruth truth)
     /// Returns a use that no exemption covers, or null. Exemptions are counted only if every use has one, because the
     /// rightful holder of the ticket needs none.
     /// </summary>
-    public string? FindUnexcusedUse(List<(string What, Exemption? Why)> uses) =>
-        uses.Find(each => each.Why is null).What ?? uses.Find(each => !truth.Exempts(each.Why)).What;
+    public string? FindUnexcusedUse(List<(string What, Exemption? Why)> uses)
+    {
+        // If Find finds nothing, it returns the default tuple, whose description is null.
+        string? useWithoutExemption = uses.Find(each => each.Why is null).What;
+        return useWithoutExemption ?? uses.Find(each => !truth.Exempts(each.Why)).What;
+    }
 
     public void Observe(IServiceTruth site) => _slowClock.RecordSlowClocks(site);
 

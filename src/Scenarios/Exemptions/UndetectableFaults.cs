@@ -3,6 +3,11 @@ using Ocf.Hosting;
 namespace Ocf.Scenarios;
 
 /// <summary>The exemptions for faults that no cluster can detect, and the invariants that each excuses.</summary>
+/// <remarks>
+/// The ids below stand for S1 no-split-brain, S2 fence-before-takeover, S3 single-dc, S7 lock-exclusion,
+/// S14 no-lost-write, S15 no-forbidden-start, S16 one-site, L1 converges, L2 no-needless-fencing and
+/// L5 no-needless-demotion. S3b is about the quorum of process groups. A verb is the action of a scenario's step.
+/// </remarks>
 internal static class UndetectableFaults
 {
     /// <summary>The exit code of a monitor that found its resource stopped (OCF_NOT_RUNNING).</summary>
@@ -21,7 +26,7 @@ internal static class UndetectableFaults
 
     /// <summary>
     /// Each entry gives its reason, the injected faults that trigger it, and the invariants that it excuses.
-    /// <c>When</c> is a further condition, and <c>IsRepaired</c> must hold before the exemption ends.
+    /// <c>AppliesWhen</c> is a further condition, and <c>IsRepaired</c> must hold before the exemption ends.
     /// </summary>
     public static IReadOnlyList<Excuse> All { get; } =
     [
@@ -98,6 +103,7 @@ internal static class UndetectableFaults
             invariant => invariant.Id is "S1" or "S2" or "S14" or "S16" or "L2" or "L5")
         {
             Name = "unseen-node",
+            // It applies if a running node has counted as off since the cluster was last fully healthy.
             AppliesWhen = truth =>
                 truth.Exemptions.Settling.FullyHealthyHorizon <= truth.Exemptions.Unseen.WronglyAssumedOffAt,
         },
@@ -121,8 +127,11 @@ internal static class UndetectableFaults
     /// Returns whether an instance that was falsely reported as stopped may still be running, unmonitored.
     /// </summary>
     private static bool MayHideInstance(ITruth truth) => Enumerable.Range(0, truth.ResourceCount)
-        .Select(truth.Resource).Any(resource => resource.IsDisturbed && resource.Intervals.Any(
-            each => each.Until < 0 && each.From <= truth.Exemptions.Settling.AgentBrokenAt));
+        .Select(truth.Resource).Any(resource => resource.IsDisturbed && resource.Intervals.Any(interval =>
+        {
+            var isStillRunning = interval.Until < 0;
+            return isStillRunning && interval.From <= truth.Exemptions.Settling.AgentBrokenAt;
+        }));
 
     public static bool DependsOnReplicatedState(Promise invariant) =>
         invariant.Id is "S6" or "S7" or "S8" or "S9" or "S10" or "S11" or "S12" or "S13";

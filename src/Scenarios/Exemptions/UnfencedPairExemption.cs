@@ -12,20 +12,24 @@ internal static class UnfencedPairExemption
         "unfenced-pair",
         "Without fencing each half of a split pair grants locks of its own, and lacks what the other one commits.");
 
-    /// <summary>Excuses, for S7, a second lock holder, because each half may have granted locks.</summary>
+    /// <summary>
+    /// Excuses, for invariant S7 (lock-exclusion), a second lock holder, because each half may have granted locks.
+    /// </summary>
     public static bool ExcusesHolder(ITruth truth, ClusterConfiguration cluster) =>
         MayBeUnfencedPair(truth, cluster) && !truth.Exemptions.Quorums.HadQuorumAlone.IsEmpty
         && truth.Exempts(Definition, "S7");
 
     /// <summary>
-    /// Excuses, for L3, a repeated command, because a coordinator that is alone lacks the keys of its peer's commands.
+    /// Excuses, for invariant L3 (operators-answered), a repeated command, because a coordinator that is alone lacks
+    /// the keys of its peer's commands.
     /// </summary>
     public static bool ExcusesRepetition(ITruth truth, NodeId coordinator) =>
         MayBeUnfencedPair(truth, truth.Cluster) && truth.ViewOf(coordinator) is { Nodes.Count: 1 }
         && truth.Exempts(Definition);
 
     /// <summary>
-    /// Excuses, for S15 and L3, one half starting a resource against what the other half has committed.
+    /// Excuses, for the invariants S15 (no-forbidden-start) and L3, one half starting a resource against what the other
+    /// half has committed.
     /// </summary>
     /// <param name="invariant">The id of the invariant; needed only if the caller is not a checker.</param>
     public static bool ExcusesStart(ITruth truth, ClusterConfiguration cluster, string? invariant = null) =>

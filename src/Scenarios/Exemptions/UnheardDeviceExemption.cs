@@ -10,7 +10,10 @@ internal static class UnheardDeviceExemption
         "A fence device works on a call that its node has given up, or a node is off by a device or watchdog whose "
         + "answer no member has.");
 
-    /// <summary>For L10: returns whether the answer is wrong only because a fence device's result is unknown.</summary>
+    /// <summary>
+    /// For invariant L10 (true-conditions): returns whether the answer is wrong only because a fence device's result is
+    /// unknown.
+    /// </summary>
     public static bool Covers(ITruth truth, StatusAnswer answer) => answer switch
     {
         { Fact: "stable" } => answer.HasAbandonedFenceCall,

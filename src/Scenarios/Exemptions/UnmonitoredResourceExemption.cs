@@ -8,6 +8,10 @@ internal static class UnmonitoredResourceExemption
         "The resource has been started, stopped or disturbed without the cluster, or the cluster leaves it alone, and "
         + "no monitor has seen that yet.");
 
+    /// <summary>
+    /// Returns whether the resource has ever been disturbed (it has failed, died or migrated, or its agent has
+    /// misbehaved), or may be unmanaged on some node.
+    /// </summary>
     public static bool Covers(IServiceTruth truth, int resource)
     {
         var group = truth.Cluster.FindGroupWith(truth.Cluster.Resources[resource].Id);

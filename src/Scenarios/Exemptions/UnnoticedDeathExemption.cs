@@ -3,6 +3,10 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts a dead resource whose death no monitor reports.</summary>
+/// <remarks>
+/// A resource is "disturbed" if it has ever failed, died or migrated, or its agent has misbehaved. It is "watched" if
+/// something monitors it. Resources are "tied" if a chain of colocations and orders joins them.
+/// </remarks>
 internal static class UnnoticedDeathExemption
 {
     public static Exemption Definition { get; } = new(
@@ -13,7 +17,9 @@ internal static class UnnoticedDeathExemption
     public static bool Covers(ITruth truth, IEnumerable<ResourceGroup> groups) =>
         groups.Any(group => MayBeMistakenForRunning(truth, group));
 
-    /// <summary>Excuses, for L8, a health of OK while an unmonitored resource is dead.</summary>
+    /// <summary>
+    /// Excuses, for invariant L8 (no-false-ok), a health of OK while an unmonitored resource is dead.
+    /// </summary>
     public static bool ExcusesHealth(ITruth truth, Resource resource) =>
         truth.Resource(resource.Index).IsDisturbed && !resource.IsWatched && truth.Exempts(Definition);
 
@@ -27,7 +33,8 @@ internal static class UnnoticedDeathExemption
     private static bool MayBeDeadUnnoticed(ITruth truth, Resource resource)
     {
         if (truth.Resource(resource.Index) is not { IsDisturbed: true } state) return false;
-        if (!resource.IsWatched && !state.PresentOn.Contains(state.MayRunOn)) return true;
+        var mayBeBelievedRunningWhereAbsent = !state.PresentOn.Contains(state.MayRunOn);
+        if (!resource.IsWatched && mayBeBelievedRunningWhereAbsent) return true;
         var underMaintenance =
             state.UnnoticedChangeOn.Where(node => (truth as IExactTruth)?.IsInMaintenance(node) == true);
         if (!underMaintenance.IsEmpty) return true;

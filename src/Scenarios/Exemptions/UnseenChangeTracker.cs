@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Tracks until when the real state of each instance differed from the state that the cluster's own actions had
-/// produced, so that a coordinator may not have known it. An action whose order has the time zero was not ordered by a
-/// coordinator.
+/// Tracks when the real state of an instance differed from what the cluster's own actions had produced, for example
+/// because the instance had died. A coordinator may not have known the real state at such a time.
+/// An action's order has the time zero if no coordinator gave it, as when a node stops its resources on its own.
 /// </summary>
 internal sealed class UnseenChangeTracker(IServiceTruth truth)
 {
@@ -20,8 +20,8 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
     /// </summary>
     public NodeSet FindDifferingNodes(ActionRequest order, int resource)
     {
-        // A lost node is detected within a token plus a consensus, and a slow disk may delay an action for two tokens.
         var orderedAt = order.At > 0 ? order.At : truth.Now;
+        // A lost node is detected within a token plus a consensus, and a slow disk may delay an action for two tokens.
         var windowStart = orderedAt - (3 * truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
         return _states[resource].Differing | truth.Nodes.Where(MayHaveDiffered);
 
@@ -41,6 +41,7 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
     {
         var unnoticed = truth.Resource(resource).UnnoticedChangeOn | truth.Promotion(resource).UnnoticedChangeOn;
         if (unnoticed.Contains(node)) return true;
+        // A node that acts without a coordinator cannot know that a live migration has arrived.
         if (order.At <= 0) return order.At == 0 && _states[resource].Arriving.Contains(node);
         return (truth.Resource(resource).IsDisturbed && FindDifferingNodes(order, resource).Contains(node))
             || !truth.ActiveOn(resource).Contains(node);
@@ -49,13 +50,20 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
     public void Update()
     {
         foreach (var begun in truth.NewlyStartedActions)
-            if (begun.Action is AgentAction.Stop or AgentAction.Demote && begun.Order.At > 0)
+        {
+            var isOrderedByCoordinator = begun.Order.At > 0;
+            if (begun.Action is AgentAction.Stop or AgentAction.Demote && isOrderedByCoordinator)
                 _states[begun.Resource].Ending += begun.Node;
             else if (begun.Action is AgentAction.Start or AgentAction.Promote)
                 _states[begun.Resource].Ending -= begun.Node;
+        }
+
         foreach (var begun in truth.NewlyStartedActions)
+        {
             if (begun.Action == AgentAction.MigrateTo) _states[begun.Resource].Arriving += begun.Node;
             else _states[begun.Resource].Arriving -= begun.Node;
+        }
+
         for (var i = 0; i < _states.Length; i++) Update(i, ref _states[i]);
     }
 
@@ -66,8 +74,8 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
         var endedWithoutOrder =
             ((state.Active - running.ActiveOn) | (state.Promoted - promoted.ActiveOn)) - state.Ending;
         var differing = running.UnnoticedChangeOn | promoted.UnnoticedChangeOn | (running.PresentOn - running.ActiveOn);
-        foreach (var node in endedWithoutOrder | (state.Differing - differing))
-            _differedUntil[(resource, node)] = truth.Now;
+        var noLongerDiffering = state.Differing - differing;
+        foreach (var node in endedWithoutOrder | noLongerDiffering) _differedUntil[(resource, node)] = truth.Now;
         state.Active = running.ActiveOn;
         state.Promoted = promoted.ActiveOn;
         state.Differing = differing;

@@ -14,8 +14,8 @@ internal static class VotesInTransitionExemption
         + "the former ones.");
 
     /// <summary>
-    /// Excuses, for S3, a quorum that is valid by a cluster file still in use. A file is in use until a view with a
-    /// later one has settled, and for as long as a member still has it.
+    /// Excuses, for invariant S3 (single-dc), a quorum that is valid by a cluster file still in use. A file is in use
+    /// until a view with a later one has settled, and for as long as a member still has it.
     /// </summary>
     public static bool ExcusesQuorum(IServiceTruth truth, View view, Func<ClusterConfiguration, bool> givesQuorum) =>
         view.Members.Select(each => truth.FileOn(each.Node))
@@ -23,7 +23,10 @@ internal static class VotesInTransitionExemption
             .Any(givesQuorum)
         && truth.Exempts(Definition);
 
-    /// <summary>Excuses, for S10, a count of votes that is correct by another configuration of the run.</summary>
+    /// <summary>
+    /// Excuses, for invariant S10 (vote-agreement), a count of votes that is correct by another configuration of the
+    /// run.
+    /// </summary>
     public static bool ExcusesCount(ITruth truth, Func<ClusterConfiguration, bool> isRight) =>
         truth is IServiceTruth exact && exact.Configurations.Any(isRight) && truth.Exempts(Definition);
 }

@@ -3,6 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>Exempts a lack of quorum while newly started nodes wait for all others, as configured.</summary>
+/// <remarks>The core is the set of healthy nodes that should form the cluster.</remarks>
 internal static class WaitsForAllExemption
 {
     public static Exemption Definition { get; } = new(

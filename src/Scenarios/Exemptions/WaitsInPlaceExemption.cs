@@ -8,6 +8,11 @@ namespace Ocf.Scenarios;
 /// Exempts placements that are blocked because an instance of a globally unique clone waits on the node first chosen
 /// for it.
 /// </summary>
+/// <remarks>
+/// The scheduler assigns nodes first, and applies ordering constraints afterwards. An instance whose prerequisite does
+/// not run therefore "waits in place": it occupies its assigned node without running. Groups are "tied" if a chain of
+/// colocations and orders joins them. The core is the set of healthy nodes that should form the cluster.
+/// </remarks>
 internal static class WaitsInPlaceExemption
 {
     public static Exemption Definition { get; } = new(

@@ -10,8 +10,9 @@ internal static class ZonesNotStoredExemption
 {
     public static Exemption Definition { get; } = new(
         "zones-not-stored",
-        "Nodes without any evidence of a cluster found it by a plain majority that loses by its zones, which then "
-        + "counts until it has stored them. Below protocol level 4 so does each first start and recovery.");
+        "Nodes without any evidence of a cluster found one by a plain majority, which would lose under the zone "
+        + "rules. That majority counts until it has stored the zones. Below protocol level 4, the same holds for "
+        + "every first start and recovery.");
 
     /// <summary>Returns whether the view may have quorum by a plain majority, against the zone rules.</summary>
     /// <param name="wasFoundedWithoutZones">

@@ -170,18 +170,21 @@ public sealed record ClusterChange
     private NodeConfiguration[] BuildNodes(ClusterConfiguration cluster)
     {
         var nodes = cluster.Nodes.ToArray();
-        var position = 0;
-        foreach (var node in Votes.Count > 0 ? cluster.MemberNodes : NodeSet.Empty)
+        if (Votes.Count > 0)
         {
-            nodes[node.Index] = nodes[node.Index] with { Votes = Votes[position] };
-            position++;
+            var position = 0;
+            foreach (var node in cluster.MemberNodes)
+            {
+                nodes[node.Index] = nodes[node.Index] with { Votes = Votes[position] };
+                position++;
+            }
         }
 
         // The zones are replaced if new ones are given. A cluster that becomes a pair loses its zones.
         var areZonesChanged = Zones is not null || IsTwoNode == true;
         if (!areZonesChanged) return nodes;
-        foreach (var (i, node) in cluster.MemberNodes.Select(each => each.Index).Index())
-            nodes[node] = nodes[node] with { Zone = Zones?.ElementAtOrDefault(i) ?? "" };
+        foreach (var (memberPosition, nodeIndex) in cluster.MemberNodes.Select(each => each.Index).Index())
+            nodes[nodeIndex] = nodes[nodeIndex] with { Zone = Zones?.ElementAtOrDefault(memberPosition) ?? "" };
         return nodes;
     }
 

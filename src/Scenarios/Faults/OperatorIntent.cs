@@ -47,6 +47,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     public static (OperatorAction Kind, int Subject) GetSettingKey(OperatorAction action, NodeId node, int subject)
     {
         var kind = OperatorActionKind.Of(action == OperatorAction.Ban ? OperatorAction.Move : action);
+        // A command and its opposite have the same Undoes, so it identifies the setting.
         return (kind.Undoes, kind.Subject == OperatorSubject.Node ? node.Index : subject);
     }
 

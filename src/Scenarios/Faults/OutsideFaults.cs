@@ -16,7 +16,8 @@ internal sealed class DeviceFault(DeviceFaultKind kind, int? count, SpanDistribu
     /// <summary>The nodes whose requests go wrong; null for all.</summary>
     public NodeSet? AffectedNodes { get; init; }
 
-    public bool Affects(NodeId requester) => Remaining != 0 && AffectedNodes?.Contains(requester) != false;
+    public bool Affects(NodeId requester) =>
+        Remaining != 0 && (AffectedNodes is not { } nodes || nodes.Contains(requester));
 }
 
 /// <summary>

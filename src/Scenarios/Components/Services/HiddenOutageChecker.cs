@@ -4,19 +4,22 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L8: no coordinator reports its health as OK while a wanted resource has run nowhere, or has had no primary,
-/// for longer than the cluster needs to notice. It does not matter whether the resource could run.
+/// Checks invariant L8 (no-false-ok): a coordinator must not report its health as OK during an outage that it has had
+/// time to notice. A resource has an outage if it is meant to run, and runs nowhere or has no primary. It does not
+/// matter whether any node could run the resource.
 /// </summary>
 internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecker
 {
     /// <summary>The time allowed for a command or a report to arrive, in addition to the time for a new view.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(5);
 
-    // By resource: since when it is down (null while it is up), and when its agent was last faulty.
+    // By resource index: since when the resource has been down; null while it is up.
     private readonly long?[] _downSince = new long?[truth.ResourceCount];
+
+    // By resource index: when the resource's agent was last faulty during an outage.
     private readonly long[] _brokenAt = new long[truth.ResourceCount];
 
-    // By group: the arbitrated tickets that it may need.
+    // By group index: the cached results of GetTickets.
     private readonly Dictionary<int, string[]> _tickets = [];
 
     public Aspect Judges => Aspect.Resources;
@@ -48,7 +51,7 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
         for (var memberIndex = 0; memberIndex < group.Members.Count; memberIndex++)
         {
             var resource = group.Members[memberIndex];
-            // The members from the first one with the target-role Stopped on are not meant to run.
+            // A group starts its members in order, up to the first one whose target-role is Stopped.
             var isDown = memberIndex < group.StartedMembers && IsDown(group, resource);
             _downSince[resource.Index] = isDown ? _downSince[resource.Index] ?? truth.Now : null;
             if (_downSince[resource.Index] is not { } downSince) continue;
@@ -97,15 +100,16 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     private bool IsAtOtherSite(ResourceGroup group) =>
         truth.Tickets?.OtherSites.Any(site => site.IsActive && GetTickets(group).Contains(site.Ticket)) == true;
 
+    /// <summary>Returns the tickets that the group needs, or that a group related to it by constraints needs.</summary>
     private string[] GetTickets(ResourceGroup group)
     {
         if (_tickets.TryGetValue(group.Index, out var cached)) return cached;
         string[] tickets =
         [
-            .. from tied in RelatedGroups.Find(@group, truth.Cluster)
-               from each in truth.Cluster.Tickets
-               where tied.Has(each.Resource)
-               select each.Ticket,
+            .. from relatedGroup in RelatedGroups.Find(@group, truth.Cluster)
+               from constraint in truth.Cluster.Tickets
+               where relatedGroup.Has(constraint.Resource)
+               select constraint.Ticket,
         ];
         _tickets[group.Index] = tickets;
         return tickets;
@@ -117,7 +121,8 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     /// </summary>
     private TimeSpan GetTimeToNotice(ResourceGroup group, Resource resource)
     {
-        var time = Slack + 3 * truth.Configurations.Max(each => each.Timing.Token);
+        var timeForNewView = 3 * truth.Configurations.Max(each => each.Timing.Token);
+        var time = Slack + timeForNewView;
         var watch = resource.Watch;
         // Only a resource that has failed, died or migrated at some time may need a monitor to be found dead.
         if (truth.Resource(resource.Index).IsDisturbed)

@@ -1,9 +1,10 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Checks S14: a promoted copy of a database has every write that a primary has acknowledged.</summary>
+/// <summary>
+/// Checks invariant S14 (no-lost-write): a promoted copy of a database has every write that a primary has acknowledged.
+/// </summary>
 internal sealed class LostWriteChecker(IServiceTruth truth) : IChecker
 {
-    // The resources that have had a forced promotion.
     private readonly HashSet<int> _forced = [];
 
     public Aspect Judges => Aspect.Resources;

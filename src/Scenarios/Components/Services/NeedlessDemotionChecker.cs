@@ -5,9 +5,11 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L5: a primary is demoted or stopped only because of a failure, a full disk, a loss of quorum or storage, a
-/// command, a preference, or a promotion ban on its node. The return of another node is not a cause, and neither is a
-/// quick restart of the daemon. Causes expire as in L2, which also checks whether a loss of quorum was necessary.
+/// Checks invariant L5 (no-needless-demotion): a primary is demoted or stopped only for a cause. The causes are a
+/// failure, a full disk, a loss of quorum or storage, a command, a preference, and a promotion ban on its node.
+/// The return of another node is not a cause, and neither is a quick restart of the daemon.
+/// A cause counts until the cluster has settled. Whether a loss of quorum was itself necessary is left to invariant L2
+/// (no-needless-fencing).
 /// </summary>
 /// <remarks>
 /// Groups are "tied" if a chain of colocations and orders joins them. A list of tied groups begins with the primary's
@@ -17,14 +19,15 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
 {
     private readonly bool _hasPrimaries = truth.Cluster.Groups.Any(group => group.IsPromotable);
 
-    // By node: when its restarted daemon must have quorum again; null while the daemon is down or has quorum.
+    // By node: the time by which its restarted daemon must have quorum again. After that time the node counts as
+    // isolated. Null while the daemon is down or has quorum.
     private readonly long?[] _rejoinDeadline = new long?[truth.Cluster.Nodes.Count];
 
     // By node: its last incarnation that had quorum.
     private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
     private readonly StopCauseTracker _causes = new(truth);
 
-    // By resource: the nodes that have had a cause since they last began to promote it.
+    // By resource: the nodes that have had a cause to demote it since they last began to promote it.
     private readonly RecentCauseTracker[] _hadCause =
         [.. truth.Cluster.Resources.Select(_ => new RecentCauseTracker(truth.Exemptions.Settling))];
 
@@ -58,9 +61,9 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         IsExercised |= !promotion.ActiveOn.IsEmpty;
         for (var k = 0; k < promotion.Starting.Count; k++) _hadCause[resource].Forget(promotion.Starting[k].Node);
 
-        // If there may be more primaries than allowed, each of them has a cause to be demoted. The exception is when a
-        // monitor has shown which one promoted itself, since only that one has a cause then. A probe, as after a
-        // restart or a refresh, cannot tell the primaries apart.
+        // If there may be more primaries than allowed, each of them has a cause to be demoted. But if a recurring
+        // monitor has shown which primary was promoted outside the cluster's control, only that primary has a cause.
+        // A probe, which runs after a restart or a refresh, cannot show this.
         var hasTooManyPrimaries = promotion.MayRunOn.Count > truth.Cluster.Resources[resource].MaxPromoted;
         var selfPromoted = promotion.StartedExternallyOn;
         var isSelfPromotionIdentified = !selfPromoted.IsEmpty && !promotion.FoundByProbeOn.Overlaps(selfPromoted);
@@ -71,8 +74,9 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>
-    /// Returns whether the staying nodes include this node and are a plain majority. If a quorum rule decides,
-    /// <see cref="NeedlessStopChecker"/> checks whether the loss of quorum was necessary.
+    /// Returns whether <paramref name="node"/> is among the staying nodes, and these hold a majority of the votes.
+    /// Returns false if a special quorum rule applies or a disk was replaced, because votes alone do not decide then.
+    /// Under a quorum rule, <see cref="NeedlessStopChecker"/> checks whether the loss of quorum was necessary.
     /// </summary>
     private bool MayKeepQuorum(NodeSet staying, NodeId node) =>
         staying.Contains(node) && !truth.Exemptions.Quorums.HasQuorumRules && truth.ReplacedDisks.IsEmpty
@@ -87,16 +91,27 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         foreach (var node in truth.Cluster.AllNodes)
         {
             ref var deadline = ref _rejoinDeadline[node.Index];
-            if (truth.Now > deadline || !truth.HasStorage(node)) nodes += node;
+            var hasMissedRejoinDeadline = truth.Now > deadline;
+            if (hasMissedRejoinDeadline || !truth.HasStorage(node)) nodes += node;
             if (truth.Quorate(node))
             {
                 _quorateIncarnation[node.Index] = truth.LifeOf(node);
                 deadline = null;
             }
-            // The node has lost its quorum without a restart.
-            else if (_quorateIncarnation[node.Index] == truth.LifeOf(node)) nodes += node;
-            else if (truth.IsUp(node)) deadline ??= truth.Now + truth.GetTiming(node).Patience.Ticks;
-            else deadline = null;
+            else if (_quorateIncarnation[node.Index] == truth.LifeOf(node))
+            {
+                // The node has lost its quorum without a restart.
+                nodes += node;
+            }
+            else if (truth.IsUp(node))
+            {
+                // The daemon has restarted, and gets the grace period of a lost node to rejoin.
+                deadline ??= truth.Now + truth.GetTiming(node).Patience.Ticks;
+            }
+            else
+            {
+                deadline = null;
+            }
         }
 
         return nodes;
@@ -131,7 +146,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     /// <summary>
     /// Returns whether a colocated resource, such as an IP address, cannot follow the primary: it has failed on the
     /// primary's node, or is unmanaged on another node. The primary may then move to a node that becomes available
-    /// (a-primary-moves-to-where-its-address-can-run).
+    /// (scenario <c>a-primary-moves-to-where-its-address-can-run</c>).
     /// </summary>
     private bool HasStuckFollower(List<ResourceGroup> tiedGroups, NodeId node)
     {
@@ -152,8 +167,8 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>
-    /// Returns whether the group has a cause to leave the node. A group that is tied to a primary takes the primary
-    /// with it.
+    /// Returns whether the group has a cause to leave the node. If a group that is tied to the primary must leave, the
+    /// primary must leave too.
     /// </summary>
     private bool HasCauseToLeave(ResourceGroup group, NodeId node)
     {

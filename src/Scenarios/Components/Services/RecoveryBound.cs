@@ -4,7 +4,10 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Computes the longest time that a recovery may take with a given configuration, for L11.</summary>
+/// <summary>
+/// Computes the longest time that a recovery may take with a given configuration. Invariant L11 (served-during-faults)
+/// demands that a service is back within this time.
+/// </summary>
 internal static class RecoveryBound
 {
     /// <summary>
@@ -12,11 +15,15 @@ internal static class RecoveryBound
     /// </summary>
     private const int SequentialWrites = 60;
 
-    /// <summary>The sum of what may come one after another: detection, fencing, and the actions of agents.</summary>
+    /// <summary>
+    /// Returns the recovery time of a service. It is the sum of the steps that may follow each other: fencing a lost
+    /// node, detecting a failed resource, running the agents' actions, and writing to disks.
+    /// </summary>
     /// <param name="syncTime">How long a write to a disk may take.</param>
     public static TimeSpan ForService(ClientService service, IServiceTruth truth, TimeSpan syncTime)
     {
         var cluster = truth.Cluster;
+        // The resources of the service's groups, and of every group that constraints relate to them.
         var resources = service.Parts.SelectMany(part => RelatedGroups.Find(part.Group, cluster).Append(part.Group))
             .DistinctBy(group => group.Index).SelectMany(group => group.Members).ToList();
         var actionTicks = resources.Sum(each => GetActionTime(each, truth).Ticks);
@@ -27,17 +34,25 @@ internal static class RecoveryBound
     /// <summary>The longest time until a lost node is noticed, outvoted and fenced.</summary>
     public static TimeSpan ForNodeLoss(ClusterConfiguration cluster)
     {
-        var detection = SettlingTracker.DecisionWindowFactor * (cluster.Timing.Token + cluster.Timing.Consensus)
-            + (cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero) + cluster.Properties.SickNodeHandover;
-        var delays = cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(cluster);
+        var viewChangeTime = SettlingTracker.DecisionWindowFactor * (cluster.Timing.Token + cluster.Timing.Consensus);
+        var witnessTimeout = cluster.Quorum.Witness?.Timeout ?? TimeSpan.Zero;
+        // A degraded node loses its resources only after it has been degraded for SickNodeHandover.
+        var detectionTime = viewChangeTime + witnessTimeout + cluster.Properties.SickNodeHandover;
+        // These delays give one side a head start when both sides of a split try to fence each other.
+        var fencingDelays = cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(cluster);
+        // In the worst case, each of a node's fencing levels waits for its longest delay and then times out.
         var fencingTicksByNode = cluster.AllNodes.Select(node => cluster.LevelsOf(node).Sum(level =>
             (level.AttemptTimeout + level.Devices.Max(device => device.LongestDelay)).Ticks));
-        return detection + delays + new TimeSpan(fencingTicksByNode.Max());
+        return detectionTime + fencingDelays + new TimeSpan(fencingTicksByNode.Max());
     }
 
     /// <summary>The longest time until the monitors of a resource have reported it as failed.</summary>
-    private static TimeSpan GetDetectionTime(Resource resource) => Math.Max(1, resource.Watch.Failures)
-        * resource.Watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();
+    private static TimeSpan GetDetectionTime(Resource resource)
+    {
+        var requiredFailures = Math.Max(1, resource.Watch.Failures);
+        var longestInterval = resource.Watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max();
+        return requiredFailures * longestInterval;
+    }
 
     /// <summary>
     /// Returns the time allowed for a resource's agent actions: twice their usual duration, plus their timeouts if the

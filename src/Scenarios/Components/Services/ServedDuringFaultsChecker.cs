@@ -5,14 +5,18 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L11: during a fault that the architecture claims to survive (<see cref="SurvivableFaultTracker"/>), a service
-/// serves its clients again within its <see cref="RecoveryBound"/>. L1 checks only after the last fault, with the nodes
-/// in whatever state they are then. Here, a node that the cluster itself has fenced or excluded still counts as a
-/// survivor.
+/// Checks invariant L11 (served-during-faults): during a fault that the architecture claims to survive
+/// (<see cref="SurvivableFaultTracker"/>), a service serves its clients again within its <see cref="RecoveryBound"/>.
+/// The survivors are the nodes that the fault has spared, even if the cluster itself has since fenced or excluded them.
+/// In contrast, invariant L1 (converges) checks only after the last fault, and accepts the nodes as they are then.
 /// </summary>
 /// <remarks>
 /// The bound counts from the latest of four times: the start of the outage, the last fault, the last poll at which the
 /// constraints kept the service from the survivors, and the last poll at which an exemption excused the outage.
+/// <para>
+/// A service consists of parts. A part is the first members of a resource group, which must run on one node in a given
+/// role.
+/// </para>
 /// </remarks>
 internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodicChecker
 {
@@ -35,8 +39,9 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     public Aspect Judges => Aspect.None;
 
     /// <summary>
-    /// Whether the run has shown the invariant. It has not if an outage is still open, if constraints have kept a
-    /// service from the survivors, or if an operator has intervened during an outage.
+    /// Whether the run has really tested the invariant, by recovering on its own from a survivable fault. That is not
+    /// so if an outage is still open, if constraints have kept a service from the survivors, or if an operator has
+    /// intervened during an outage.
     /// </summary>
     public bool IsExercised =>
         _hasSeenSurvivableFault && !_hadOutageAtLastPoll && _keptFromSurvivorsAt.Count == 0 && !_hasNeededOperator;
@@ -57,14 +62,14 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         foreach (var (service, downSince) in FindOutages())
         {
             if (!IsAllowedToRun(service, partitions)) _keptFromSurvivorsAt[service.Id] = truth.Now;
-            var dueSince =
-                Math.Max(Math.Max(downSince, _faults.LastFaultAt), _keptFromSurvivorsAt.GetValueOrDefault(service.Id));
-            var waited = new TimeSpan(truth.Now - dueSince);
+            var lastObstacleAt = Math.Max(_faults.LastFaultAt, _keptFromSurvivorsAt.GetValueOrDefault(service.Id));
+            var waited = new TimeSpan(truth.Now - Math.Max(downSince, lastObstacleAt));
             var bound = RecoveryBound.ForService(service, truth, _faults.LongestSyncTime);
             if (waited <= bound) continue;
 
-            // Exemptions are consulted only now, because granting one is counted. Once the exemption ends, the cluster
-            // gets the whole bound again (scenario a-dead-board-delays-recovery-until-the-power-returns).
+            // Consult the exemptions only after the bound has passed, because the run counts each exemption that it
+            // grants. Once an exemption ends, the cluster gets the whole bound again
+            // (scenario a-dead-board-delays-recovery-until-the-power-returns).
             if (!IsRecoveryRequired(service, Union(partitions))) _excusedAt[service.Id] = truth.Now;
             var wasExcusedRecently = truth.Now - _excusedAt.GetValueOrDefault(service.Id) <= bound.Ticks;
             if (wasExcusedRecently) continue;
@@ -99,6 +104,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         where since is not null
         select (service, since.Value);
 
+    /// <summary>Evaluates placement rules with the attributes and the clock of the lowest surviving member.</summary>
     private PlacementRuleEvaluator CreateAttributeRules(NodeSet survivors)
     {
         var viewer = (survivors - truth.RemoteNodes).Lowest;
@@ -122,7 +128,6 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         var runnable = new RunnableNodes(truth, survivors, rules);
         var exemptions = new RecoveryExemptions(new RecoveryContext(truth, survivors, rules, runnable, NodeSet.Empty));
 
-        // A part is the leading members of a group, which the service needs on one node in some role.
         var missingParts =
             service.Parts.Where(part => !truth.Availability.GetServingNodes(part).Overlaps(survivors)).ToList();
 

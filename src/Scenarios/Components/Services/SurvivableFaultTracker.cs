@@ -55,7 +55,7 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
 
     /// <summary>
     /// Returns the sets of nodes of which one must keep the services running. Returns none if the architecture does not
-    /// claim to survive the current faults.
+    /// claim to survive the current faults. It makes no such claim after a command, without fencing, or in maintenance.
     /// </summary>
     public IReadOnlyList<NodeSet> FindSurvivors()
     {
@@ -72,7 +72,10 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
         return HaveQuorum(survivors) ? [survivors] : [];
     }
 
-    /// <summary>Returns, for each member, a group of nodes around it whose links to each other have no fault.</summary>
+    /// <summary>
+    /// Returns the distinct partitions that the network fault leaves. Each partition starts from one member, and grows
+    /// by every node that is in contact with all nodes already in it. Partitions may overlap.
+    /// </summary>
     private IEnumerable<NodeSet> FindPartitions(NodeSet members) => members.Select(first =>
     {
         var partition = NodeSet.Of(first);

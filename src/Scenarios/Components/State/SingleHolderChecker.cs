@@ -15,6 +15,7 @@ internal sealed class SingleHolderChecker(IProgramTruth truth)
     {
         foreach (var (key, allHolders) in truth.Holders)
         {
+            // MayRevokeLate means that the node is frozen, so its clients may learn too late that they lost the entry.
             var unfrozenHolders = allHolders.FindAll(each => !truth.MayRevokeLate(each.Node));
             var limit = HolderKeys.GetMaxHolders(key);
             // Check token order only for exclusive entries, because holders of concurrent permits learn of them in any
@@ -23,6 +24,8 @@ internal sealed class SingleHolderChecker(IProgramTruth truth)
             {
                 var highestToken = _highestTokens.GetValueOrDefault(key);
                 var isFrozen = truth.MayRevokeLate(node);
+                // An older token is out of order unless the holder of the highest token still holds the entry. Two
+                // holders at once are reported after this loop instead.
                 var isOutOfOrder = token < highestToken && !unfrozenHolders.Exists(each => each.Token == highestToken);
                 if (isOutOfOrder && !(isFrozen && FrozenNodeExemption.ExcusesLateHolder(truth)))
                     return $"a client on {truth.Cluster.NameOf(node)} holds '{key}' with token {token} after "
@@ -31,6 +34,8 @@ internal sealed class SingleHolderChecker(IProgramTruth truth)
             }
 
             if (allHolders.Count <= limit) continue;
+            // If only frozen holders exceed the limit, the freeze may excuse it. Otherwise only a pair without fencing
+            // is excused.
             var isExempt = unfrozenHolders.Count <= limit
                 ? FrozenNodeExemption.ExcusesLateHolder(truth)
                 : UnfencedPairExemption.ExcusesHolder(truth, truth.Cluster);

@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S6: every node that applies the log up to a position, in any incarnation, finds the same entry there and
-/// reaches the same state. A command that was lost or reordered shows up as two different entries at one position.
+/// Checks invariant S6 (state-agreement): every node that applies the log up to a position, in any incarnation, finds
+/// the same entry there and reaches the same state. A command that was lost or reordered shows up as two different
+/// entries at one position.
 /// </summary>
 internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
 {
@@ -26,6 +27,7 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
     public string? Look()
     {
         var violation = FindViolation();
+        // The exemptions must know that the replicated state can no longer be trusted.
         truth.Exemptions.Copies.IsDamaged |= violation is not null;
         return violation ?? _transient.Look();
     }
@@ -33,12 +35,17 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
     public string? Missing() => _transient.Missing();
 
     /// <summary>
-    /// Returns whether a jump to this position skips committed entries. After a recovery or a takeover, the leader
-    /// skips a multiple of <c>RevisionsPerEpoch</c> from the end of its own log, so the remainder shows whether that
-    /// log ended before the last commit.
+    /// Returns whether a jump to this position skips committed entries. After a recovery or a takeover, the new leader
+    /// continues at the end of its own log plus a multiple of <c>RevisionsPerEpoch</c>. If its log was complete, the
+    /// jump from the highest applied position is that multiple or slightly more. If its log lacked commits, the jump
+    /// falls just short of the multiple, and leaves a large remainder.
     /// </summary>
-    private bool SkipsCommits(ulong position) => position > _highestPosition + 1
-        && (position - _highestPosition) % EpochGaps.RevisionsPerEpoch > EpochGaps.RevisionsPerEpoch / 2;
+    private bool SkipsCommits(ulong position)
+    {
+        if (position <= _highestPosition + 1) return false;
+        var jump = position - _highestPosition;
+        return jump % EpochGaps.RevisionsPerEpoch > EpochGaps.RevisionsPerEpoch / 2;
+    }
 
     private bool RecordLossAndCheckExemption()
     {
@@ -55,6 +62,7 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
             var previousHighest = _highestPosition;
             var skipsCommits = SkipsCommits(applied.At.Position);
             _highestPosition = Math.Max(_highestPosition, applied.At.Position);
+            // The exemptions must know whether the last applied entry is the furthest that any node has applied.
             truth.Exemptions.Copies.IsLogComplete = applied.At.Position == _highestPosition;
             if (skipsCommits && !RecordLossAndCheckExemption())
                 return $"{truth.Cluster.NameOf(node)} goes on at entry {applied.At} without the committed entry "

@@ -4,8 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S6 for transient entries. None disappears before its time to live has passed in true time, or before its
-/// holder is notified. Each disappears eventually.
+/// Checks invariant S6 (state-agreement) for transient entries, which have a time to live or are held by a client. An
+/// entry must not disappear before its time to live has passed on the simulator's clock, or before its holder is
+/// notified. A client that watches an entry must eventually see it disappear.
 /// </summary>
 internal sealed class TransientEntryChecker(IProgramTruth truth) : ClientChecker<TransientEntryChecker.User>(truth)
 {
@@ -30,13 +31,14 @@ internal sealed class TransientEntryChecker(IProgramTruth truth) : ClientChecker
     {
         client.IsWatching |= exchanged is ReadState { IsWatch: true };
         if (exchanged is ChangeStateFor change) client.MustExistUntil = _truth.Now + change.TimeToLive.Ticks;
+        // A held entry must exist indefinitely. Once its holder is told that the hold has ended, it may vanish at once.
         if (exchanged is HoldTold response)
             client.MustExistUntil = response.State == HoldState.Held ? long.MaxValue : 0;
-        return exchanged is StateTold { Entries.Count: 0 } && _truth.Now < client.MustExistUntil
-            ? $"finds '{client.Key}' gone before its time"
-            : null;
+        var isEntryGone = exchanged is StateTold { Entries.Count: 0 };
+        return isEntryGone && _truth.Now < client.MustExistUntil ? $"finds '{client.Key}' gone before its time" : null;
     }
 
+    /// <summary>What the checker knows about one client and the transient entry that it uses.</summary>
     internal sealed class User(string key)
     {
         public string Key => key;

@@ -15,11 +15,10 @@ internal static class AbsenceFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
+        CreateAbsenceFeature("a missed change of a watchdog", oneIn: 6, HasWatchdog, AddMissedWatchdogChange),
+        CreateAbsenceFeature("a crash loop", oneIn: 8, HasWatchdog, AddCrashLoop),
         CreateAbsenceFeature(
-            "a missed change of a watchdog", oneIn: 6, draft => FindWatchdogId(draft) != "", AddMissedWatchdogChange),
-        CreateAbsenceFeature("a crash loop", oneIn: 8, draft => FindWatchdogId(draft) != "", AddCrashLoop),
-        CreateAbsenceFeature(
-            "a return with an old file", oneIn: 5, draft => FindWatchdogId(draft) != "" && !draft.IsPair,
+            "a return with an old file", oneIn: 5, draft => HasWatchdog(draft) && !draft.IsPair,
             AddReturnWithOldFile, excludes: "a pair"),
         CreateAbsenceFeature(
             "a hang that cannot be fenced", oneIn: 8, draft => draft.Members.Length > 2, AddHang, excludes: "a pair"),
@@ -29,7 +28,7 @@ internal static class AbsenceFeatures
             "an outdated coordinator", oneIn: 4, CanHaveOutdatedCoordinator, AddOutdatedCoordinator,
             excludes: "a pair"),
         CreateAbsenceFeature(
-            "a missed attribute", oneIn: 16, draft => draft.IsPair && FindWatchdogId(draft) == "", AddMissedAttribute),
+            "a missed attribute", oneIn: 16, draft => draft.IsPair && !HasWatchdog(draft), AddMissedAttribute),
     ];
 
     private static Feature CreateAbsenceFeature(
@@ -48,6 +47,8 @@ internal static class AbsenceFeatures
 
     private static bool IsWatchdog(YamlMapping device) =>
         device.TextOf("agent") is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent;
+
+    private static bool HasWatchdog(ScenarioDraft draft) => FindWatchdogId(draft) != "";
 
     /// <summary>The id of a device that resets by a watchdog; empty if there is none.</summary>
     private static string FindWatchdogId(ScenarioDraft draft) =>
@@ -100,7 +101,8 @@ internal static class AbsenceFeatures
     {
         var change = "timeout: 300s";
 
-        // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
+        // A watchdog without targets needs a second device to fence the nodes. A pair does not get that variant,
+        // because its fencing delays would not decide a race between two kinds of device.
         if (!draft.IsPair && GetFenceDevices(draft).Count() == 1 && draft.OneOf("longer", "none") == "none")
         {
             draft.Add("fencing", "id: spare, agent: 'sim:power-switch'");
@@ -132,7 +134,8 @@ internal static class AbsenceFeatures
     {
         var node = draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
         draft.AddStep($"at: 160s, for: 50s, unplug: {node}");
-        if (draft.OneOf("reads", "fails", "fails") == "fails"
+        var losesSharedDisk = draft.OneOf("reads", "fails", "fails") == "fails";
+        if (losesSharedDisk
             && GetFenceDevices(draft)
                 .FirstOrDefault(each => each.TextOf("agent") == FencingDevice.PoisonPillAgent) is { } pill)
             draft.AddStep($"at: 160s, for: 50s, fail-device: {{device: {pill.TextOf("id")}, from: {node}}}");
@@ -151,6 +154,7 @@ internal static class AbsenceFeatures
         string[] others = [.. draft.Members.Except([absent])];
         var lost = draft.OneOf(others);
         draft.AddStep($"at: 140s, leave: {absent}");
+        // Any edit will do: it only makes the absent node's cluster file outdated.
         draft.AddStep("at: 150s, edit: property set batch-limit=3");
         draft.AddStep($"at: 160s, kill: {{node: {DisasterFeatures.FormatList(others)}, down-for: 1s}}");
         draft.AddStep($"at: 161s, restart: {absent}");
@@ -169,7 +173,8 @@ internal static class AbsenceFeatures
 
     /// <summary>
     /// Cuts off the first member while it cannot be fenced, so that it misses the revocation of a ticket or the writes
-    /// of a database. The others restart as it returns, so it coordinates them before its copy of the state is current.
+    /// of a database. The other members restart just as the first one returns. The first member therefore becomes their
+    /// coordinator before its copy of the replicated state is current.
     /// </summary>
     private static void AddOutdatedCoordinator(ScenarioDraft draft)
     {
@@ -183,6 +188,8 @@ internal static class AbsenceFeatures
             draft.AddStep($"at: 140s, for: 17s, grant: {{ticket: site, node: {secondMember}}}");
         if (HasFrozenDatabase(draft))
         {
+            // Make the second member the primary, and let it leave while the first member is cut off. The database is
+            // banned from the remaining members, so only the first member's outdated copy could be promoted.
             restarted = restarted[1..];
             draft.AddStep($"at: 130s, for: 10s, move: {{resource: db, to: {secondMember}}}");
             draft.AddStep($"at: 142s, for: 60s, ban: {{resource: db, node: {DisasterFeatures.FormatList(restarted)}}}");
@@ -194,10 +201,10 @@ internal static class AbsenceFeatures
     }
 
     /// <summary>
-    /// Lets a minority miss a command. One of the other nodes may lose its copy, and the rest are powered off just when
-    /// the minority has quorum again.
+    /// Powers off a minority, so that it misses a command. The other members are the holders, which store the command.
+    /// If there are at least two holders, one of them then loses its copy, because its disk is replaced or rolled back.
+    /// The minority returns, and the remaining holders are powered off just when it has quorum again.
     /// </summary>
-    /// <remarks>The holders are the nodes that have the command.</remarks>
     private static void AddMissedCommand(ScenarioDraft draft)
     {
         var first = draft.OneOf(draft.Members);

@@ -2,9 +2,10 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// The swarm features that add disasters and the commands that recover from them. They run after the swarm's faults, in
-/// whatever state those have left. The operator confirms that the lost nodes are off, which would become false if the
-/// swarm were still switching machines on.
+/// whatever state those have left. They cannot run earlier: the operator confirms that the lost nodes are off, which
+/// would become false if the swarm were still switching machines on.
 /// </summary>
+// OneOf draws at random, so an item listed twice is twice as likely. A drawn word often only labels a variant.
 internal static class DisasterFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
@@ -35,6 +36,7 @@ internal static class DisasterFeatures
             IsLate = true, Fits = draft => draft.MayChooseFaults && fits(draft), Excludes = SwarmEndings.All,
         };
 
+    /// <summary>Powers off both nodes of a pair. One returns alone, and the operator confirms its peer off.</summary>
     private static void AddBlackout(ScenarioDraft draft)
     {
         var survivor = draft.OneOf(draft.Members);
@@ -153,8 +155,9 @@ internal static class DisasterFeatures
             return;
         }
 
-        // Check which side has quorum: a recovery may have been refused, and no operator would wipe the side that
-        // serves.
+        // Otherwise the operator replaces the disks of all members but the second, provided that the second has quorum.
+        // Its recovery may have been refused, and no operator would wipe the side that serves. If the second has no
+        // quorum, the operator restores the backup instead.
         var others = FormatList(draft.Members.Except([second]));
         draft.AddStep("at: 190s, edit: property set batch-limit=3");
         draft.AddStep($"when: 'not quorate({second})', from: 260s, until: 261s, restore: all");

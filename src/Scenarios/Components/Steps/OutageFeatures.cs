@@ -16,8 +16,7 @@ internal static class OutageFeatures
         new("a replaced disk", OneIn: 8, AddDiskReplacement)
         {
             IsLate = true,
-            Fits = draft => draft.IsPair || (QuorumRuleFeatures.HasRule(draft) && draft.Members is [_, _]
-                && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")),
+            Fits = draft => draft.IsPair || HasTwoEqualMembersAndQuorumRule(draft),
             Excludes =
             [
                 "failover without fencing", "a node that never starts", "unequal votes", "watchdogs",
@@ -30,6 +29,10 @@ internal static class OutageFeatures
             draft => draft.Members.Length > 1 && draft.HasResource("vip"), AddRestartOfPrimary),
         new("slow monitors of clones", OneIn: 5, AddSlowMonitors) { IsLate = true },
     ];
+
+    private static bool HasTwoEqualMembersAndQuorumRule(ScenarioDraft draft) =>
+        QuorumRuleFeatures.HasRule(draft) && draft.Members is [_, _]
+        && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "");
 
     /// <summary>
     /// Chooses a member, preferring the first, which breaks ties and is the likeliest coordinator and primary.
@@ -100,9 +103,10 @@ internal static class OutageFeatures
     }
 
     /// <summary>
-    /// Kills the primary's daemon and its address once the cluster is at rest, because L5 accepts most demotions until
-    /// then. The node is back before it can be fenced. Its probe ends after it has joined, so no late promotion score
-    /// keeps the role in place.
+    /// Kills the daemon on the primary of the database <c>db</c>, and the primary's IP address <c>vip</c>. This happens
+    /// late, once the cluster has settled, because invariant L5 (no-needless-demotion) accepts most demotions until
+    /// then. The power switches fail, so the node is back before it can be fenced. The probe of <c>db</c> is slowed, so
+    /// that the node has rejoined before it reports a promotion score that could keep the primary in place.
     /// </summary>
     private static void AddRestartOfPrimary(ScenarioDraft draft)
     {

@@ -2,6 +2,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// The swarm features that inject crashes, network cuts and stalls within milliseconds of a <see cref="Transition"/>.
+/// A transition is a critical moment on a node, such as a new view, a vote or a commit.
 /// </summary>
 internal static class TargetedFaultFeatures
 {
@@ -72,27 +73,38 @@ internal static class TargetedFaultFeatures
     }
 
     /// <summary>
-    /// Adds faults at the steps of a procedure, each of which is a commit, a leave, a view or a revision.
+    /// Adds faults at the steps of a procedure, which is the removal of a node or the rotation of the cluster's key.
+    /// Each step of a procedure is a commit, a leave, a view or a revision.
     /// </summary>
     private static void AddFaultsDuringProcedures(ScenarioDraft draft)
     {
         Transition[] steps = [Transition.Commit, Transition.Detach, Transition.View, Transition.Change];
         foreach (var startSecond in GetProcedureStartSeconds(draft).ToList())
-            foreach (var from in (string[])[$"{startSecond}s..{startSecond}200ms",
-                $"{startSecond}s..{startSecond + 3}s", $"{startSecond + 5}s..{startSecond + 20}s"])
-                AddFaultAfterTransition(draft, steps, from, "38s");
+        {
+            string[] startWindows =
+            [
+                $"{startSecond}s..{startSecond}200ms",
+                $"{startSecond}s..{startSecond + 3}s",
+                $"{startSecond + 5}s..{startSecond + 20}s",
+            ];
+            foreach (var from in startWindows) AddFaultAfterTransition(draft, steps, from, "38s");
+        }
     }
 
     /// <summary>
-    /// Returns the seconds at which an operator begins a procedure, if that is early enough for the last fault, 20
-    /// seconds later, to begin before second 38.
+    /// Returns the seconds at which an operator begins a procedure. Procedures from second 18 on are left out, because
+    /// the last fault may be armed 20 seconds later, and no fault may begin after second 38.
     /// </summary>
     private static IEnumerable<int> GetProcedureStartSeconds(ScenarioDraft draft) =>
         from step in draft.File.ItemsOf("steps").OfType<YamlMapping>()
         where (step.Find("remove-node") ?? step.Find("rotate-key")) is not null
-        let startSecond = int.TryParse(step.TextOf("at").Split('s')[0], out var second) ? second : 0
+        let startSecond = ParseStartSecond(step)
         where startSecond is > 0 and < 18
         select startSecond;
+
+    /// <summary>Returns the first number of a step's time, such as 5 for <c>5s..9s</c>; zero if it has none.</summary>
+    private static int ParseStartSecond(YamlMapping step) =>
+        int.TryParse(step.TextOf("at").Split('s')[0], out var second) ? second : 0;
 
     private static void AddFaultsDuringRepairs(ScenarioDraft draft)
     {
@@ -132,7 +144,7 @@ internal static class TargetedFaultFeatures
         from step in draft.File.ItemsOf("steps").OfType<YamlMapping>()
         where (step.Find("recover") ?? step.Find("restore") ?? step.Find("fence-confirm")) is not null
             || (step.Find("disk") as YamlMapping)?.TextOf("how") is "reinstalled" or "rolled-back" or "replaced"
-        let startSecond = int.TryParse(step.TextOf("at").Split('s')[0], out var second) ? second : 0
+        let startSecond = ParseStartSecond(step)
         where startSecond > SwarmEndSecond
         select startSecond;
 }

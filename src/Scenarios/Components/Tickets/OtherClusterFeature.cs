@@ -1,14 +1,17 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The swarm feature that simulates the site <c>south</c> as a whole cluster, with its own faults. Other runs use the
-/// simplified site model, which always has the slowest clock and the slowest stop.
+/// The swarm feature that simulates the site <c>south</c> as a whole cluster, with its own faults. That site competes
+/// with the scenario's own cluster for the ticket <c>geo</c>. Runs without this feature use a simplified model of the
+/// other site, which always has the slowest clock and the slowest stop.
 /// </summary>
 internal static class OtherClusterFeature
 {
     private const string Timeouts = "monitor: 3s, start-timeout: 2s, stop-timeout: 2s, monitor-timeout: 2s";
 
-    /// <summary>The resources that need the ticket at a site, and their constraints.</summary>
+    /// <summary>
+    /// Generates a site's resources and constraints: <c>leased</c> needs the ticket, and <c>front</c> starts after it.
+    /// </summary>
     public static (string[] Resources, string[] Constraints) DrawService(ScenarioDraft draft)
     {
         var isPromotable = draft.OneOf("plain", "promotable") != "plain";
@@ -37,6 +40,7 @@ internal static class OtherClusterFeature
         // Add longer faults, because the swarm's own are too short for a lease to pass to another site.
         for (var i = 0; i < 2; i++)
         {
+            // "dc" selects whichever node is the coordinator.
             var node = draft.OneOf(draft.OneOf(nodes), "dc");
             var duration = "for: 15s..70s";
             draft.AddStep("at: 4s..40s, " + draft.OneOf(

@@ -7,7 +7,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Decides whether a site can run the resources of a ticket, by what L1 would demand of the site if it held the ticket.
+/// Decides whether a site could run the resources of a ticket if it held the ticket. It uses the placement rules and
+/// the exemptions of invariant L1 (converges).
 /// </summary>
 /// <remarks>
 /// A site is a cluster of its own. The ticket's groups are the resource groups that a constraint ties to the ticket.

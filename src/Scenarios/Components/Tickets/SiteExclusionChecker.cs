@@ -5,7 +5,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Checks S16: at most one site holds an arbitrated ticket, or runs the resources that need it.</summary>
+/// <summary>
+/// Checks invariant S16 (one-site): at most one site uses an arbitrated ticket. A site uses a ticket if it holds the
+/// ticket, or runs resources that need it.
+/// </summary>
 internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
 {
     private readonly TicketUsageTracker _uses = new(truth);
@@ -17,8 +20,10 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
     public string? Look()
     {
         var hasTickets = truth.Cluster.ArbitratedTickets.Count > 0;
-        if (truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets) is not { Tickets: { } sites } home)
-            return null;
+        var home = truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets);
+        if (home is null) return null;
+        if (home.Tickets is not { } sites) return null;
+        // A site that is only a simplified model has no cluster to observe.
         foreach (var site in sites.OtherSites.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home))
             _uses.Observe(site);
         return truth.Cluster.ArbitratedTickets.Select(each => CheckTicket(each, home, sites)).OfType<string>()
@@ -36,11 +41,14 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
         IsExercised |= rivals.Count > 0 || homeUses.Count > 0;
         foreach (var (index, rival) in rivals.Index())
         {
+            // Compare the rival with the home site.
             if (_uses.FindUnexcusedUse(homeUses) is { } use && !AreAllUsesExempt(rival))
                 return $"{use}, while {rival.Name} uses the ticket {ticket.Id}{DescribeUse(rival)}";
-            if (rivals.Skip(index + 1)
-                .FirstOrDefault(each => !AreAllUsesExempt(each) && !AreAllUsesExempt(rival)) is { } other)
-                return $"{rival.Name} and {other.Name} both use the ticket {ticket.Id}";
+
+            // Compare the rival with each later rival.
+            var laterRivals = rivals.Skip(index + 1);
+            var other = laterRivals.FirstOrDefault(each => !AreAllUsesExempt(each) && !AreAllUsesExempt(rival));
+            if (other is not null) return $"{rival.Name} and {other.Name} both use the ticket {ticket.Id}";
         }
 
         return null;

@@ -5,6 +5,7 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Declares the invariants and swarm features for tickets, which arbiters lease to one of several clusters.
 /// </summary>
+// The generated ticket is called "geo", and the resource "leased" needs it. The scenario's own site is "north".
 internal static class TicketsTestbed
 {
     public static Promise OneSite { get; } = new(
@@ -84,6 +85,7 @@ internal static class TicketsTestbed
     private static void AddClusterCopy(ScenarioDraft draft, string how) =>
         draft.AddStep($"at: 2s..20s, for: 5s..60s, copy-cluster: {how}");
 
+    /// <summary>Kills the ticket's resource while its starts fail, at this site, at the other site or at both.</summary>
     private static void AddResourceFailures(ScenarioDraft draft)
     {
         var (startFailsAt, diesAt) = draft.OneOf("early", "late") == "early" ? ("4s", "5s..9s") : ("20s", "21s..30s");
@@ -120,6 +122,9 @@ internal static class TicketsTestbed
         draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{tickets: [{tickets}]}}");
     }
 
+    /// <summary>
+    /// Returns the ticket's <c>expire</c> and <c>acquire-after</c> in seconds. A longer token needs longer times.
+    /// </summary>
     private static (int Expire, int AcquireAfter) GetLeaseSeconds(ScenarioDraft draft) =>
         draft.GetSetting("timing", "token") switch
         {
@@ -157,6 +162,7 @@ internal static class TicketsTestbed
                 $"for: 5s..60s, fail-witness: {{how: cut, name: {name}, from: {from}}}"));
         }
 
+        // In half of the runs, also cut the whole site off from all arbiters.
         if (draft.OneOf("connected", "isolated") == "connected") return;
         var members = string.Join(", ", draft.Members);
         foreach (var name in arbiters)

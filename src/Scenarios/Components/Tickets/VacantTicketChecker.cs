@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L7: the service of a granted ticket does not stay down at every site. Some site must acquire a vacant ticket,
-/// and a site must not keep a ticket if none of its nodes may run one of the ticket's resources. L1 checks whether the
-/// holder runs what it can.
+/// Checks invariant L7 (site-fails-over): the service of a granted ticket does not stay down at every site. Some site
+/// must acquire a vacant ticket. A site must give up a ticket if none of its nodes may run one of the ticket's
+/// resources. Invariant L1 (converges) checks whether the holder runs what it can.
 /// </summary>
 /// <remarks>
 /// The home site is the scenario's own cluster, and the rivals are the other sites that compete for a ticket. An
@@ -25,9 +25,12 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
 
     /// <summary>
     /// Checks each ticket once four reservation periods have passed. A reservation period is how long an arbiter
-    /// refuses the other sites after a renewal. Three waits of about that length may follow each other: an arbiter that
-    /// may have lost its reservations only renews leases at first, the sites then ask in turn, and an earlier
-    /// reservation must expire.
+    /// refuses the other sites after a renewal. Four periods cover these three waits of about one period each:
+    /// <list type="number">
+    /// <item>An arbiter that may have lost its reservations grants no new lease at first.</item>
+    /// <item>Each site waits for its turn to ask the arbiters.</item>
+    /// <item>The reservation for the previous holder must expire.</item>
+    /// </list>
     /// </summary>
     public string? Overdue(TimeSpan waited)
     {
@@ -60,13 +63,14 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
     }
 
     /// <summary>
-    /// Checks one ticket, provided that some site is a candidate. If no rival is one, that site is the home site.
+    /// Checks one ticket. Nothing is demanded unless the home site or a rival could acquire the ticket.
     /// </summary>
     private string? CheckTicket(ArbitratedTicket ticket, ITicketTruth ticketState, IServiceTruth home)
     {
         var rivals = ticketState.OtherSites.Where(each => each.Ticket == ticket.Id).ToList();
         var rivalCandidate = rivals.Find(each => each.IsCandidate);
-        if ((rivalCandidate is null && !IsCandidate(ticket, home)) || HasUnmanagedResource(ticket, home)) return null;
+        var hasCandidate = rivalCandidate is not null || IsCandidate(ticket, home);
+        if (!hasCandidate || HasUnmanagedResource(ticket, home)) return null;
         IsExercised = true;
 
         // A rival holds the ticket.
@@ -81,24 +85,24 @@ internal sealed class VacantTicketChecker(ITruth truth) : IChecker
                 ? null
                 : CheckHolder(ticket, home, rivalCandidate.Name, rivalCandidate.Cluster);
 
-        // The ticket is vacant. A site that cannot stop the resources of a revoked lease may be excused for blocking
-        // it. A rival candidate knows from the arbiters which site it waits for. For the home site, that is unknown,
-        // so every site is considered.
+        // The ticket is vacant. The candidate is the rival if there is one, and otherwise the home site. A previous
+        // holder that cannot stop its resources blocks the ticket, which an exemption may excuse. A rival knows from
+        // the arbiters which site blocks it (AwaitedSite). The home site does not, so every site is considered.
         var simulatedSites = rivals.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home);
         var possiblyBlockingSites =
             simulatedSites.Where(site => rivalCandidate is null || rivalCandidate.AwaitedSite == site.Cluster.Name);
         var isRevokedLeaseExcused =
             possiblyBlockingSites.Any(site => FailedStopExemption.ExcusesRevokedLease(truth, site)
             || FencingUnavailableExemption.ExcusesRevokedLease(truth, site));
-        if (isRevokedLeaseExcused || IsSiteExcused(ticket, rivalCandidate is null ? home : rivalCandidate.Cluster))
-            return null;
+        var candidateSite = rivalCandidate is null ? home : rivalCandidate.Cluster;
+        if (isRevokedLeaseExcused || IsSiteExcused(ticket, candidateSite)) return null;
         return $"no site holds the ticket {ticket.Id}, although {rivalCandidate?.Name ?? truth.Cluster.Name} could";
     }
 
     /// <summary>
     /// Reports a holder that keeps the ticket although it cannot run a resource that another site could run.
     /// </summary>
-    /// <param name="other">The site that could acquire the ticket; null if it is only a simplified model.</param>
+    /// <remarks><paramref name="other"/> is null if that site is only a simplified model.</remarks>
     private string? CheckHolder(ArbitratedTicket ticket, IServiceTruth holder, string otherName, IServiceTruth? other)
     {
         if (new SiteCapability(ticket, holder) is not { IsUnderMaintenance: false, StrandedResourceId: { } stranded })

@@ -4,14 +4,17 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S8: a transaction commits in all stores or in none, and eventually ends in all of them. A store may have to
-/// wait, because nothing is decided without quorum, or by one node of a pair that may lack what the other knows.
-/// Transactions over the nodes' own stores must also be serialisable.
+/// Checks invariant S8 (atomic-transactions): a transaction commits in all stores or in none, and eventually ends in
+/// all of them. Transactions over the nodes' own stores must also be serialisable. The simulator's ledger of
+/// transactions detects the violations, and this checker applies the exemptions.
+/// A store may have to wait for the outcome: nothing is decided without quorum, and one node of a pair decides nothing
+/// while it may lack what the other node knows.
 /// </summary>
 internal sealed class AtomicityChecker(IExactTruth truth) : IChecker
 {
-    // The values at the last check. A change in either means that the cluster has given up part of its history.
-    private (bool Survivor, int Revivals) _lastHistoryState;
+    // The cluster gives up part of its history if an operator recovers it, or confirms that the node that last ran
+    // alone is off. These are the values at the last check, so a change shows that one of the two has happened.
+    private (bool WasSoleSurvivorConfirmedOff, int RecoveryCount) _lastHistoryState;
 
     public Aspect Judges => Aspect.Operators | Aspect.Fencing | Aspect.Views;
 
@@ -25,6 +28,7 @@ internal sealed class AtomicityChecker(IExactTruth truth) : IChecker
             ledger.OnHistoryGivenUp();
         _lastHistoryState = (quorums.WasSoleSurvivorConfirmedOff, quorums.RecoveryCount);
         if (ledger.Offence is { } violation) return violation;
+        // A lost outcome is a violation too, unless it was lost with the history that the cluster gave up.
         return SurvivorGivenUpExemption.Excuses(truth, ledger.LostOutcome is not null) ? null : ledger.LostOutcome;
     }
 

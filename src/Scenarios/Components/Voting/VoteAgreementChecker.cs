@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S10: all clients of a voting group receive the same results in the same order, without gaps, and each result
-/// follows from the votes cast. A group with the majority quorum rule approves nothing without a majority. In a group
-/// with admission, a client becomes a voter only by a vote, or if it is the only one.
+/// Checks invariant S10 (vote-agreement): all clients of a voting group receive the same results in the same order,
+/// without gaps, and each result follows from the votes cast. A group with the majority quorum rule approves nothing
+/// without a majority. In a group with admission, a client becomes a voter only by a vote, or if it is the only one.
 /// </summary>
 /// <remarks>
 /// A client joins, and receives the voters (<c>VotersTold</c>). In each phase of a proposal it is asked to vote
@@ -49,7 +49,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
                 client.Voters = [.. response.Voters.Select(voter => voter.Id)];
                 return null;
             case VotersTold response when client.RequiresAdmission:
-                return CheckAnswer(client, response);
+                return CheckNewVoters(client, response);
             case CastVote { Ballot: var ballot }:
                 _castVotes.Add((client.Id, ballot.Number, ballot.Phase, ballot.Vote));
                 return null;
@@ -58,10 +58,10 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
                 client.AcceptedVote = taken;
                 return null;
             case VoteAsked request:
-                return CheckAnswer(client, request);
+                return CheckVoteRequest(client, request);
             // A proposer receives its result twice, so ignore the duplicate.
             case VoteDecided decided when decided.Number != client.LastProposal:
-                return CheckAnswer(client, decided);
+                return CheckResult(client, decided);
             default:
                 return null;
         }
@@ -80,7 +80,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     }
 
     /// <summary>Checks that a changed list of voters adds only the voter that the group has admitted.</summary>
-    private static string? CheckAnswer(Member client, VotersTold response)
+    private static string? CheckNewVoters(Member client, VotersTold response)
     {
         var previousVoters = client.Voters;
         client.Voters = [.. response.Voters.Select(voter => voter.Id)];
@@ -94,7 +94,7 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
     }
 
     /// <summary>Checks a request to vote, and the votes of the previous phase that come with it.</summary>
-    private string? CheckAnswer(Member client, VoteAsked request)
+    private string? CheckVoteRequest(Member client, VoteAsked request)
     {
         var (number, phase, proposal, votes, _) = request;
         // The first phase may begin only while no proposal is open. A later phase must belong to the open one.
@@ -106,13 +106,13 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
             return $"is asked something else about {number} than others are";
         return phase == 1
             ? null
-            : CheckAnswer(client, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
+            : CheckCountedVotes(client, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
     }
 
     /// <summary>
     /// Checks the result of a proposal against the other clients' results, the quorum rule and the votes.
     /// </summary>
-    private string? CheckAnswer(Member client, VoteDecided decided)
+    private string? CheckResult(Member client, VoteDecided decided)
     {
         var (number, phase, proposal, votes, isApproved, state, lacksQuorum) = decided;
         if (!MatchesFirstSeen(_results, (client.Group, number), (decided, client.LastProposal)))
@@ -139,23 +139,29 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         // Without quorum the result need not follow from the tally. Passing the tally itself as the outcome leaves only
         // the single votes to be checked.
         var outcome = lacksQuorum ? TallyVotes(proposal, votes) : reported;
-        return CheckAnswer(client, new VoteTaken(number, phase), proposal, votes, outcome);
+        return CheckCountedVotes(client, new VoteTaken(number, phase), proposal, votes, outcome);
     }
 
     private bool IsQuorumCorrect(IReadOnlyList<CountedVote> votes, bool hasQuorum) =>
         HasMajority(Cluster, votes) == hasQuorum
         || VotesInTransitionExemption.ExcusesCount(_truth, file => HasMajority(file, votes) == hasQuorum);
 
-    /// <summary>Returns whether the nodes with a voter that was not lost outweigh the other nodes.</summary>
-    private static bool HasMajority(ClusterConfiguration cluster, IReadOnlyList<CountedVote> votes) =>
-        cluster.Nodes.Sum(node => votes.Any(each => each.Voter.Node == node.Name && each.Source != VoteSource.Lost)
-            ? node.Votes
-            : -node.Votes) > 0;
+    /// <summary>
+    /// Returns whether the nodes that still have a voter outweigh the other nodes. Each node adds its votes to the sum
+    /// if it has a voter that was not lost, and subtracts them otherwise.
+    /// </summary>
+    private static bool HasMajority(ClusterConfiguration cluster, IReadOnlyList<CountedVote> votes)
+    {
+        return cluster.Nodes.Sum(node => HasVoter(node.Name) ? node.Votes : -node.Votes) > 0;
+
+        bool HasVoter(string nodeName) =>
+            votes.Any(each => each.Voter.Node == nodeName && each.Source != VoteSource.Lost);
+    }
 
     /// <summary>
     /// Checks that each counted vote was cast or is the default, and that they add up to the outcome.
     /// </summary>
-    private string? CheckAnswer(
+    private string? CheckCountedVotes(
         Member client, VoteTaken phase, Proposal proposal, IReadOnlyList<CountedVote> votes, Vote outcome)
     {
         foreach (var (voter, vote, source, _) in votes)

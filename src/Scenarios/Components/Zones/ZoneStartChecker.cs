@@ -5,8 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks the part of S3 about <c>quorum-scope</c>: a resource is started only in its zone, and only while that zone
-/// has quorum.
+/// Checks the part of invariant S3 (single-dc) about <c>quorum-scope</c>: a resource is started only in its zone, and
+/// only while that zone has quorum.
 /// </summary>
 internal sealed class ZoneStartChecker(IServiceTruth truth)
 {
@@ -24,12 +24,13 @@ internal sealed class ZoneStartChecker(IServiceTruth truth)
             var (node, resource, action, order, _) = truth.NewlyStartedActions[i];
             if (action is not (AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo)) continue;
             var id = truth.Cluster.Resources[resource].Id;
+            // Judge by the cluster file that the coordinator had when it ordered the action.
             if (order.Configuration is not { } file) continue;
             var index = file.FindGroupWith(id);
             if (index < 0) continue;
-            // Use the view in which the action was ordered, because a slow disk may delay it until the sender has
-            // another view.
             if (file.Groups[index] is not { IsScoped: true } group) continue;
+            // Use the view in which the action was ordered. A slow disk may delay the action until the coordinator has
+            // another view.
             if (!_membersByView.TryGetValue(order.View, out var members)) continue;
             var admitted = ZoneVotes.FindAllowedNodes(group, members | truth.RemoteNodes, isQuorate: true, file);
             if (!admitted.Contains(node))

@@ -4,12 +4,11 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks the part of L2 about <c>quorum-scope</c>: a node that loses the cluster's quorum but keeps its zone's must
-/// not stop the zone's resources for that reason.
+/// Checks the part of invariant L2 (no-needless-fencing) about <c>quorum-scope</c>: a node that loses the cluster's
+/// quorum but keeps its zone's quorum must not stop the zone's resources for that reason.
 /// </summary>
 internal sealed class ZoneStopChecker(IExactTruth truth, NeedlessStopChecker stops)
 {
-    // By node: its last incarnation with quorum. A later one may have stood down after a recovery.
     private readonly int[] _lastQuorateIncarnation = new int[truth.Cluster.Nodes.Count];
 
     public string? Check()
@@ -37,11 +36,14 @@ internal sealed class ZoneStopChecker(IExactTruth truth, NeedlessStopChecker sto
     }
 
     /// <summary>
-    /// Returns whether the node has another reason to stop the group. A stop that a coordinator has ordered may begin
-    /// after the quorum has ended.
+    /// Returns whether the node has another reason to stop the group: it has lost its storage, it may have stood down
+    /// after a recovery, or <see cref="NeedlessStopChecker"/> knows a cause. For example, a stop that a coordinator has
+    /// ordered may begin after the quorum has ended.
     /// </summary>
     private bool MayStop(ResourceGroup group, NodeId node) =>
-        !truth.HasStorage(node)
-        || (_lastQuorateIncarnation[node.Index] != truth.LifeOf(node) && truth.Exemptions.Quorums.WasRecovered)
-        || stops.MayStop(group, node);
+        !truth.HasStorage(node) || MayHaveStoodDown(node) || stops.MayStop(group, node);
+
+    /// <summary>Returns whether the cluster was recovered, and the node has had no quorum since its restart.</summary>
+    private bool MayHaveStoodDown(NodeId node) =>
+        _lastQuorateIncarnation[node.Index] != truth.LifeOf(node) && truth.Exemptions.Quorums.WasRecovered;
 }
