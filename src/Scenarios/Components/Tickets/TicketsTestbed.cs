@@ -85,7 +85,7 @@ internal static class TicketsTestbed
     private static void AddClusterCopy(ScenarioDraft draft, string how) =>
         draft.AddStep($"at: 2s..20s, for: 5s..60s, copy-cluster: {how}");
 
-    /// <summary>Kills the ticket's resource while its starts fail, at this site, at the other site or at both.</summary>
+    /// <summary>Kills the ticket's resource while its starts fail, at this site, the other site or both.</summary>
     private static void AddResourceFailures(ScenarioDraft draft)
     {
         var (startFailsAt, diesAt) = draft.OneOf("early", "late") == "early" ? ("4s", "5s..9s") : ("20s", "21s..30s");
