@@ -63,7 +63,7 @@ public sealed partial record PromiseMemory(
     });
 
     /// <summary>
-    /// Records this node's promise. It replaces the mark of the same incarnation, or the oldest mark if the list is full.
+    /// Records this node's promise. It replaces the mark of the same incarnation, or the oldest if the list is full.
     /// </summary>
     internal PromiseMemory With(PromiseMark promised) => this with
     {

@@ -170,8 +170,9 @@ internal sealed class Proposal(Propose propose)
         var proposedNodes = NodeSet.Empty;
 
         if (propose.Level < FeatureLevel.RemoteNodes) return proposedNodes;
+
+        // Lives holds the proposed incarnation of each member and remote node by node index, and zero for other nodes.
         for (var i = 0; i < propose.Lives.Count; i++)
-            // Lives holds the proposed incarnation of each member and remote node, and zero for other nodes.
             if (propose.Lives[i] > 0 && propose.Lives[i] == lastSeen[i])
                 proposedNodes += new NodeId((byte)i);
         return proposedNodes - propose.Members;

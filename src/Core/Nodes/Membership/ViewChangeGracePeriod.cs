@@ -46,7 +46,8 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
 
         // Restart the period when this node drops out of the best group. If n3 dies and n1 notices first, n1 seems
         // worse connected than the others until they notice too. Had its period already run out for another reason, n1
-        // would at once form a view without them (scenario the-first-member-to-miss-a-node-does-not-leave-the-majority).
+        // would at once form a view without them
+        // (scenario the-first-member-to-miss-a-node-does-not-leave-the-majority).
         var hasJustDroppedOut = isOutsideBestGroup && !_wasOutsideBestGroup;
         if (_startedAt is null || hasJustDroppedOut) _startedAt = now;
         _wasOutsideBestGroup = isOutsideBestGroup;

@@ -58,7 +58,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     // The watchers that have not finished the current step.
     private readonly SortedSet<Watcher> _pendingWatchers = [];
 
-    // The last message of each kind (Tag) from each peer that has installed a view before this node; null if none.
+    // Messages that peers have sent in a view that this node has not installed yet: the last one of each sender and
+    // message type (Tag). Null if there are none.
     private SortedDictionary<(NodeId From, int Tag), (ViewId View, Message Said)>? _earlyMessages;
 
     // Forwards the leave steps of other members; null until a local client asks for them.
@@ -201,6 +202,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         _view = next;
         _earlyMessages = null;
         if (_peerLeaves is null && earlyMessages is null && _watchers.Count == 0) return;
+
+        // A member has departed if the next view lacks it, or has it in another incarnation.
         var departed = NodeSet.Empty;
         foreach (var member in previousView?.Members ?? [])
             if (next.IncarnationOf(member.Node) != member.Incarnation)
@@ -277,6 +280,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         }
 
         SetAndBroadcastStep(LeaveStep.Aborted, effects);
+
+        // Aborted is only a notification. The node is now back in the state before the command.
         _currentStep = _currentStep with { Step = LeaveStep.Staying };
         RaiseDecision(ToSingleLine($"{DescribeWatcher(watcher)} objects: {veto}"), effects);
     }

@@ -5,8 +5,8 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Notifies local clients of each change in a peer's assessment (paper 4.2.1), and shows unhealthy peers in the status.
-/// Liveness does not track these clients itself, because it receives events only after the writes that caused them, so
-/// ended calls would pile up behind a slow disk.
+/// This is separate from the liveness component, which receives an event only once the writes that caused it are on
+/// disk. If that component tracked the clients, their ended calls would pile up while the disk is slow.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribed, IReported
@@ -29,8 +29,8 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
         from peer in Peers where !peer.IsWell select new StatusValue(peer.Node, Text: peer.Verdict);
 
     /// <summary>
-    /// The latest assessment of each peer that is still configured. The index is compared too, because a node that was
-    /// removed and added again has the same name and another number.
+    /// The latest assessment of each peer that is still configured. The peer's name must still have the same node
+    /// index, because a node that was removed and added again has the same name and another index.
     /// </summary>
     internal IEnumerable<PeerEvidence> Peers =>
         _evidenceByNode.Where(

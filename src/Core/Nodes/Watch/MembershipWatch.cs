@@ -9,7 +9,8 @@ namespace Ocf.Nodes;
 /// 4.8.3): at once, and again with every change.
 /// </summary>
 /// <remarks>
-/// Clients are notified of quorum only with the <see cref="Authority"/>, or both halves of a split pair would act.
+/// Clients are told that the view is quorate only if it also holds the <see cref="Authority"/>, which means that no
+/// other partition can act. Both halves of a split two-node cluster have quorum, and their clients must not both act.
 /// <para>
 /// This folder tells local clients about the nodes of the cluster. <c>MembershipWatch</c> reports members,
 /// <c>LivenessWatch</c> reports the condition of peers, and <c>QuorumWatch</c> answers with the help of

@@ -14,7 +14,7 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
 {
-    // A client's reply is reported to the peer only once fewer than this many replies are outstanding.
+    // While at least this many clients have yet to reply, replies are not reported to the peer; see MarkFinished.
     private const int ReportThreshold = 10;
 
     // The name of each client, by the call with which it watches.
@@ -75,10 +75,7 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
         }
     }
 
-    /// <summary>
-    /// Handles a peer's new step. Unless that is <c>Start</c>, the clients first learn that the peer's previous step
-    /// was aborted.
-    /// </summary>
+    /// <summary>Handles a peer's new step, and passes it on to the local clients.</summary>
     public void OnProgress(NodeId from, LeaveProgress progress, Effects effects)
     {
         Invariant.That(progress.View == view?.Id);
@@ -86,8 +83,12 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
         var isAlreadyHandled = last is not null && last.NumberAtPeer >= progress.Number;
         if (_clients.Count == 0 || isAlreadyHandled) return;
         _openSteps.Remove(from);
+
+        // Only Start continues an open step. Any other step means that the peer's previous leave was aborted.
         if (last is not null && progress.Step != LeaveStep.Start)
             NotifyClients(LeaveStep.Aborted, last.Notification.Node, effects);
+
+        // Only these two steps need replies from the clients.
         if (progress.Step is not (LeaveStep.Validate or LeaveStep.Start)) return;
         var response = NotifyClients(progress.Step, node.Configuration.NameOf(from), effects);
         _openSteps.Add(from, new OpenStep(response, progress.Number, [.. _clients.Keys]));

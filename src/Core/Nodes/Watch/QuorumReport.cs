@@ -8,12 +8,12 @@ namespace Ocf.Nodes;
 internal sealed partial record GetQuorum : HostedRequest;
 
 /// <summary>The answer to a <see cref="GetQuorum"/>.</summary>
-/// <param name="IsChanging">The members are still storing new rules, and the old ones count too.</param>
+/// <param name="IsChanging">True while the members are storing new quorum rules, and the old rules count too.</param>
 /// <param name="Rule">
 /// What decided: majority, zones, two-node, wait-for-all, last-man-standing, auto-tie-breaker, device, disk, or the
 /// name of a plug-in.
 /// </param>
-/// <param name="Nodes">All but the remote nodes.</param>
+/// <param name="Nodes">The configured nodes, other than remote nodes.</param>
 /// <param name="Witness">Absent without an arbiter or a quorum disk.</param>
 /// <param name="Warnings">Sentences about this node, without their subject. At least one if it has no quorum.</param>
 [Wire(43, 1), Since(3)]
@@ -68,8 +68,14 @@ internal enum LossEffect
     /// The nodes are already absent, there is no quorum to lose, or a plug-in replaces the whole quorum component.
     /// </summary>
     Unknown,
+
+    /// <summary>The remaining members keep quorum by themselves.</summary>
     KeepsQuorum,
+
+    /// <summary>The survivor of a two-node cluster keeps quorum, but must first fence its peer.</summary>
     NeedsFencing,
+
+    /// <summary>The remaining members keep quorum only if they get the witness's vote.</summary>
     NeedsWitness,
     LosesQuorum,
 }

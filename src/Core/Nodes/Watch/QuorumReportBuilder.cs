@@ -18,8 +18,8 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     private bool IsQuorate => decided?.Quorate == true;
 
     /// <summary>
-    /// Whether the quorum rules are still changing. They are while the members' configurations differ, or while they
-    /// ask for an electorate that they can establish (the reachable target) and another one is still in force.
+    /// Whether the quorum rules are still changing. That is so if the members' configurations differ, or if the
+    /// electorate that they ask for (the target) can be established and is not yet the only one in force.
     /// </summary>
     private bool IsChanging
     {
@@ -67,16 +67,21 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     {
         var zones = ZoneQuorum.GetOrCreate(_cluster);
         var witness = BuildWitnessReport();
+        var voters = _cluster.MemberNodes.Select(node => BuildVoterReport(node, witness));
         return new QuorumReport(
-            _cluster.NameOf(stack.Context.Self), IsQuorate, IsChanging, DecidingRuleName,
-            _cluster.MemberNodes.Select(node => new VoterReport(
-                _cluster.NameOf(node), DecidingElectorate.CountVotes(NodeSet.Of(node)), _members.Contains(node),
-                DecidingElectorate.TieBreaker.Contains(node), PredictLossEffect(NodeSet.Of(node), witness))),
+            _cluster.NameOf(stack.Context.Self), IsQuorate, IsChanging, DecidingRuleName, voters,
             [.. ZoneTree.GetZonePaths(_cluster.Nodes).Select(zone => new ZoneReport(
                 zone, zones.IsQuorate(zone, _members, IsQuorate), PredictLossEffect(zones.NodesIn(zone), witness)))],
             witness,
             [.. CollectWarnings().Take(QuorumReport.MaxWarnings).Select(Truncate)]);
     }
+
+    private VoterReport BuildVoterReport(NodeId node, WitnessReport? witness) => new(
+        _cluster.NameOf(node),
+        Votes: DecidingElectorate.CountVotes(NodeSet.Of(node)),
+        IsMember: _members.Contains(node),
+        IsTieBreaker: DecidingElectorate.TieBreaker.Contains(node),
+        Loss: PredictLossEffect(NodeSet.Of(node), witness));
 
     /// <summary>
     /// Truncates a text to fit the report's byte limit. A UTF-16 unit takes at most three bytes in UTF-8.

@@ -49,11 +49,11 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
         var updated = Record;
         LastPollAt = now;
 
-        // The rival is the id of a younger process that polls as the same node, or zero.
+        // The rival is the id of a younger process that polls as the same node and may be a clone, or zero.
         var (refusal, rival) = _cloneDetector.OnPoll(now, node, poll);
         if (refusal is { } outcome) return new VoteVerdict(report.View, updated.Identity, outcome);
 
-        // A history without a cluster identity adopts that of the report.
+        // A history that has no cluster identity yet adopts the identity in the report.
         if (updated.Owner == 0 && Matches(report)) updated = updated with { Owner = report.Cluster };
 
         // A report of quorum puts a new history in service, and may revive a superseded one.
@@ -95,12 +95,13 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
     {
         var generation = Record.Ledger.Generation;
 
-        // Release 0.2.0 reports neither whether it is a restore or a recovery, nor which generation it recovered.
+        // Release 0.2.0 sends no provenance, which would tell a recovery from a restore and name the recovered
+        // generation. So any later generation counts as a recovery, if this history has no identity either.
         var hasClusterIdentity = Record.Owner != 0;
         if (other.Provenance is not { } provenance) return !hasClusterIdentity && generation < other.Generation;
 
-        // Without an identity to compare, the other must have been recovered from this very generation. An original
-        // cluster has always had an identity, so it cannot descend from this history.
+        // Without an identity to compare, the other history must name this very generation as its parent. It must not
+        // be original, because an original cluster has always had an identity, and so cannot descend from this history.
         if (!hasClusterIdentity) return generation == provenance.Parent && !provenance.IsOriginal;
         var isRecovered = provenance.Parent is not null;
         return Record.Owner == other.Cluster && isRecovered;
@@ -110,10 +111,10 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
     /// Whether a report of quorum revives this superseded history.
     /// </summary>
     /// <remarks>
-    /// The node must already have been told that it is superseded (<c>WasSuperseded</c>). Its report is then not a
-    /// delayed one from before the recovery, and its quorum does not rest on the arbiter. If the founders of the
-    /// recovery are known, one of them must also be a member. A node cannot be in both generations, so the recovery was
-    /// then made on a clone of it.
+    /// The polling node must already have been told that its history is superseded (<c>WasSuperseded</c>). That shows
+    /// that the report is not a delayed one from before the recovery, and that its quorum does not rest on the arbiter.
+    /// If the founders of the recovery are known, the reported view must also contain one of them. A node cannot be in
+    /// both generations, so that shows that the recovery was made on a clone of the node.
     /// </remarks>
     private bool IsRevivedBy(VotePoll poll) =>
         poll.WasSuperseded && (Record.Founders.IsEmpty || poll.Report.Members.Overlaps(Record.Founders));

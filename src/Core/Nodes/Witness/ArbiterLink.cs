@@ -26,7 +26,7 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCallId)
         + "own; {remedy}",
         "'ocf arbiter status' shows the addresses");
 
-    // The calls that are neither answered nor superseded by the answer to a later one. Each call gets a reply.
+    // The calls whose replies are still of interest. A reply makes all earlier calls obsolete.
     private readonly List<long> _pendingCallIds = [];
 
     // The arbiter's latest verdict; null before the first, and after a failed call.
@@ -64,14 +64,15 @@ internal sealed class ArbiterLink(ArbiterAddress arbiter, Func<long> nextCallId)
         if (mayBeOldArbiter && isRestoredAndQuorate)
             poll = poll with { Report = poll.Report with { State = PartitionState.Inquorate } };
 
-        // Echo the last verdict, which proves to the arbiter that this poll was sent after it.
+        // Echo two facts from the last verdict: the id of a possible clone of this node (Rival), and whether a recovery
+        // has superseded this generation. The echo proves to the arbiter that this poll was sent after that verdict.
         poll = poll with
         {
             Rival = _lastVerdict?.Rival ?? 0, WasSuperseded = _lastVerdict?.Outcome == VoteOutcome.OlderGeneration,
         };
-        _pendingCallIds.Add(nextCallId());
-        effects.Ask(
-            new ArbiterCall(_pendingCallIds[^1], arbiter, poll, TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)));
+        var callId = nextCallId();
+        _pendingCallIds.Add(callId);
+        effects.Ask(new ArbiterCall(callId, arbiter, poll, TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs)));
     }
 
     public VoteVerdict? OnReply(Instant now, Reply reply, Effects effects)

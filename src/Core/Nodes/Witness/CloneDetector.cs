@@ -38,7 +38,10 @@ internal sealed class CloneDetector
     }
 
     /// <summary>Records a poll, and checks whether its process is the legitimate one for its node.</summary>
-    /// <returns>The refusal if it is not; otherwise the id of a rival process, or zero.</returns>
+    /// <returns>
+    /// <c>Refusal</c> is the outcome for a process that may not vote, and otherwise null. <c>Rival</c> is the id of a
+    /// younger process of the same node that is not yet proven to be a clone, or zero.
+    /// </returns>
     public (VoteOutcome? Refusal, ulong Rival) OnPoll(Instant now, NodeId node, VotePoll poll)
     {
         // A node of release 0.2.0 sends no process id, so its clones cannot be detected.
@@ -53,7 +56,8 @@ internal sealed class CloneDetector
 
         var others = _processes.FindAll(each => each.Node == node && each != sender && !each.IsClone);
 
-        // An older process of this node is still polling, so it is not yet known whether this one is a clone.
+        // An older process of this node is still polling, so it is not yet known whether the sender is a clone. A poll
+        // without a claim is merely acknowledged (Noted).
         if (others.Exists(each => each.StartedAt < sender.StartedAt && now < each.ExpiresAt))
             return (poll.Report.Claim is null ? VoteOutcome.Noted : VoteOutcome.Deferred, 0);
 
@@ -61,13 +65,15 @@ internal sealed class CloneDetector
         // learnt from an earlier answer, the two have run at the same time, and the younger one is a clone.
         others.RemoveAll(each => each.StartedAt < sender.StartedAt);
         if (others.Find(each => each.Id == poll.Rival) is { } provenClone) provenClone.IsClone = true;
-        return (null, others.Where(each => !each.IsClone).MaxBy(each => each.LastPollAt)?.Id ?? 0);
+        var latestRival = others.Where(each => !each.IsClone).MaxBy(each => each.LastPollAt);
+        return (null, latestRival?.Id ?? 0);
     }
 
     /// <summary>
-    /// Whether a process that was marked as a clone still counts as one. The mark ends once all originals have been
-    /// silent for <see cref="SuccessionDelay"/>. It also ends if the original of this node has fallen silent and the
-    /// original of another node reports a quorate view shared with the sender, which shows a misjudgement.
+    /// Whether a process that was marked as a clone still counts as one. An original is any process without that mark.
+    /// The mark ends once all originals have been silent for <see cref="SuccessionDelay"/>. It also ends if the
+    /// sender's own original has fallen silent, and the original of another node reports a quorate view with the
+    /// sender. The real cluster has then accepted the sender, so the mark was a mistake.
     /// </summary>
     private bool IsStillClone(Instant now, Process sender, VoteTerms terms)
     {

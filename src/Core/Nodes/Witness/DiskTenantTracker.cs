@@ -45,7 +45,7 @@ internal sealed class DiskTenantTracker(NodeId self)
 
     public Tenant Tenant { get; private set; }
 
-    /// <summary>The foreign tenant has long had neither quorum nor a claim, and is taken to be gone.</summary>
+    /// <summary>Whether a foreign tenant has long had neither quorum nor a claim, and so counts as gone.</summary>
     public bool IsAbandoned { get; private set; }
 
     /// <summary>Updates the tenant from a new read. A sector has changed if its beat (write counter) has.</summary>
@@ -77,9 +77,12 @@ internal sealed class DiskTenantTracker(NodeId self)
         if (ownSector is null || ownSector.Report.Provenance?.Process == poll.Report.Provenance?.Process)
             return Tenant.Own;
 
-        // Another process wrote the sector last: an earlier incarnation, or the original of which this is a clone. An
-        // earlier incarnation has stopped writing, so the sector becomes ours once it has been unchanged for a lease.
-        if (isOwnChanged || (Tenant == Tenant.Original && IsStillClone(now, changed, poll))) return Tenant.Original;
+        // Another process wrote the sector last. If the sector keeps changing, that process is the original of which
+        // this one is a clone.
+        var wasClone = Tenant == Tenant.Original;
+        if (isOwnChanged || (wasClone && IsStillClone(now, changed, poll))) return Tenant.Original;
+
+        // Otherwise the writer may be an earlier incarnation. The sector is ours once it is unchanged for a lease.
         var isWriterGone = now - _ownChangedAt >= TimeSpan.FromMilliseconds(poll.Terms.LeaseMs);
         return isWriterGone ? Tenant.Own : Tenant.Unsure;
     }
@@ -104,8 +107,8 @@ internal sealed class DiskTenantTracker(NodeId self)
         // Whether the sector was written by this node's cluster and generation.
         bool IsOwn(QuorumSector sector)
         {
-            // A node that still waits for its cluster identity writes only to a disk that its cluster has enrolled. So
-            // if either node waits, only the generations are compared.
+            // If either node does not know its cluster's identity yet (IsAwaited), only the generations are compared.
+            // That is safe, because such a node writes only to a disk that its cluster has enrolled.
             var isIdentityAwaited =
                 ownReport.Provenance is { IsAwaited: true } || sector.Report.Provenance is { IsAwaited: true };
             if (isIdentityAwaited) return sector.Report.Generation == ownReport.Generation;
@@ -136,6 +139,7 @@ internal sealed class DiskTenantTracker(NodeId self)
         return now - _foreignUsedAt >= TimeSpan.FromMilliseconds(waitMs);
     }
 
+    /// <summary>Whether the sector's writer reports a quorate or changing view, or makes a claim that counts.</summary>
     private static bool ShowsActivity(QuorumSector sector, bool isParentGeneration) =>
         sector.Report.State != PartitionState.Inquorate || (sector.Report.Claim is not null && !isParentGeneration);
 

@@ -7,11 +7,14 @@ namespace Ocf.Nodes;
 internal readonly partial record struct WitnessGrant(ViewId View, NodeSet Members);
 
 /// <summary>
-/// Records the votes that a witness has granted to one cluster, and decides whether a view's claim to the vote is safe
-/// (paper 4.2.4). A view that has the vote commits on all of its members. So a later view misses no commit if, for each
-/// grant, it contains one of that grant's members or a node that has caught up since. That member has also left the
-/// earlier view, which therefore cannot commit any more.
+/// Records the votes that a witness has granted to one cluster, and decides whether a view's claim (request) for the
+/// vote is safe (paper 4.2.4).
 /// </summary>
+/// <remarks>
+/// A view that has the vote stores each commit on all of its members. So a later view misses no commit if, for each
+/// earlier grant, it contains a member of the granted view, or a node whose log has caught up since. That node has also
+/// left the granted view, which therefore cannot commit any more.
+/// </remarks>
 /// <param name="Grants">Oldest first.</param>
 [Wire, Since(3)]
 internal sealed partial record GrantLedger(
@@ -45,16 +48,18 @@ internal sealed partial record GrantLedger(
         if (claim.Identity != identity) return verdict with { Outcome = VoteOutcome.NotEnrolled };
         if (HasGranted(report)) return verdict;
 
-        // Each earlier grant must be covered: a member has caught up in that view or a later one, or a member of that
-        // view is present and still has its log (a keeper).
+        // Each earlier grant must be covered in one of two ways: some member's log has caught up in the granted view or
+        // a later one (claim.Known), or a member of the granted view is present and still has its log (a keeper).
         var keepers = claim.Keepers & report.Members;
         foreach (var grant in ledger.Grants.Reverse())
         {
             var isCovered = grant.View.Packed <= claim.Known.Packed || grant.Members.Overlaps(keepers);
-            if (!isCovered || grant.View.Packed >= report.View.Packed)
+            var isClaimOutdated = grant.View.Packed >= report.View.Packed;
+            if (!isCovered || isClaimOutdated)
                 return verdict with { Outcome = VoteOutcome.Behind, Needed = grant.Members - report.Members };
         }
 
+        // Even if all grants are covered, at least one member must still have its log.
         return keepers.IsEmpty ? verdict with { Outcome = VoteOutcome.Behind } : verdict;
     }
 
@@ -68,8 +73,8 @@ internal sealed partial record GrantLedger(
         if (HasGranted(report)) return this;
         var grants = ForGeneration(report.Generation).Grants.ToList();
 
-        // Keep the grants older than the claim's Known view too. Only one member need have caught up to that view, and
-        // the others may later claim without it.
+        // A grant is not dropped merely because it is older than claim.Known. Only one member need have caught up in
+        // that view, and the other members may later claim the vote without that member.
         grants.RemoveAll(grant => grant.Members.Contains(report.Members));
         grants.Add(new WitnessGrant(report.View, report.Members));
         if (grants.Count > MaxGrants)

@@ -40,7 +40,8 @@ internal sealed class HeuristicsRunner(Func<long> nextCallId)
 
     public void OnTimer(HeuristicsDue due, Effects effects)
     {
-        if (due.After == _lastCallId) StartRunIfIdle(effects);
+        var isTimerCurrent = due.After == _lastCallId;
+        if (isTimerCurrent) StartRunIfIdle(effects);
     }
 
     public void OnReply(HeuristicsReply reply, Effects effects)
@@ -55,6 +56,8 @@ internal sealed class HeuristicsRunner(Func<long> nextCallId)
 
         Result = reply.Fault == "" ? HeuristicsResult.Passed : HeuristicsResult.Failed;
         Fault = reply.Fault;
+
+        // Only the mode On repeats the commands periodically. In any other mode the next run waits for Restart.
         if (_options.Mode == HeuristicsMode.On) effects.After(_options.Interval, new HeuristicsDue(_lastCallId));
     }
 

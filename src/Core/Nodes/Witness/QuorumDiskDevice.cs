@@ -98,11 +98,12 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
         // Write only after a recent read, because another tenant may have appeared.
         var isReadRecent = now - _lastReadAt <= TimeSpan.FromMilliseconds(2L * poll.Terms.LeaseMs);
 
-        // A node that does not know its cluster's identity mistakes any disk for its own. So it reads again once it
-        // knows the identity (scenario a-cluster-that-is-founded-late-inherits-no-vote).
+        // A node that does not know its cluster's identity mistakes any disk for its own. So once it has learnt the
+        // identity, it must read again before it writes (scenario a-cluster-that-is-founded-late-inherits-no-vote).
         var wasReadAsSameCluster = _clusterAtLastRead == poll.Report.Cluster;
 
-        // An anonymous report could come from any cluster of this name, and must leave no trace on the disk.
+        // An anonymous report (no cluster identity and no claim) could come from any cluster of this name, and must
+        // leave no trace on the disk.
         var mayWrite = isReadRecent && wasReadAsSameCluster && !poll.Report.IsAnonymous && !IsDuplicatePath;
         var shouldErase = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
         _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
@@ -135,6 +136,8 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
         _clusterAtLastRead = poll.Report.Cluster;
         var duration = now - _callStartedAt;
         RoundTrip = _lastCallDuration is { } last && duration.Ticks > HangFactor * last.Ticks ? last : duration;
+
+        // The tag is zero if the disk has another tenant, whose sectors must not count here.
         Sectors = Tag == 0 ? [] : sectors;
         _lastCallDuration = duration;
         _lastReadAt = now;

@@ -11,7 +11,8 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// A claim is a view's request for the vote, and the ledger lists the votes granted so far. A node's register is its
-/// Disk Paxos state in its sector. Each device has a tag, and an identity packs the tags of a set of devices. After
+/// Disk Paxos state in its sector. Each device has a tag (a short id), and an identity packs the tags of a set of
+/// devices into one number. A claim names the identity that the cluster has enrolled. After
 /// each read, <see cref="AdvanceClaim"/> takes the next of these steps:
 /// <list type="number">
 /// <item>Check the claim against the latest ledger, and against the claims of other nodes.</item>
@@ -38,7 +39,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     // Chooses among competing claims, from the reports in the other nodes' sectors.
     private readonly VoteContest _contest = new();
 
-    // For each node: the highest beat (write counter) read so far, and until when its beats are no sign of life.
+    // By node index: the highest beat (write counter) read so far, and until when new beats do not count as a sign of
+    // life (see OnDaemonEnded).
     private readonly (ulong Beat, Instant IgnoredUntil)[] _peers = new (ulong, Instant)[NodeSet.Capacity];
 
     // This node's write counter. The incarnation in its high bits puts it above the beats of earlier incarnations, even
@@ -52,12 +54,16 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
 
     public string Name => "the quorum disk";
 
-    /// <summary>The combined tags of the working devices; zero until each device has answered or failed.</summary>
+    /// <summary>
+    /// The combined tags of the working devices. Zero until each device has answered or failed, and also while fewer
+    /// than a majority are reached or two paths lead to the same device.
+    /// </summary>
     public ulong Identity =>
         IsReached && !HasDuplicatePaths && ConfiguredDevices.All(each => each.IsReached || each.Fault != "")
             ? DiskTags.Pack(ConfiguredDevices.Where(each => each.IsReached).Select(each => each.Tag))
             : 0;
 
+    /// <summary>Whether a majority of the configured devices is reached.</summary>
     public bool IsReached => 2 * ConfiguredDevices.Count(device => device.IsReached) > paths.Count;
 
     public bool IsDegraded => IsReached && (HasDuplicatePaths || !ConfiguredDevices.All(device => device.IsReached));
@@ -156,6 +162,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
             if (sector is null || sector.Beat <= _peers[index].Beat) continue;
             _peers[index].Beat = sector.Beat;
             var report = sector.Report;
+
+            // This node's own sector may be from an earlier incarnation, so continue counting above its beat.
             if (index == self.Index) _beat = Math.Max(_beat, sector.Beat);
             else if (now >= _peers[index].IgnoredUntil) _contest.OnReport(now, new NodeId((byte)index), report, terms);
         }
@@ -219,6 +227,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
             return verdict;
         }
 
+        // Wait during a back-off, and while another process may still be writing this node's sector.
         if (now < _nextBallotAt || !AreMajority(devices.Where(device => !device.IsOwnershipUncertain), identity))
             return verdict with { Outcome = VoteOutcome.Deferred };
 

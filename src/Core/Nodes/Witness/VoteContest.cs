@@ -40,7 +40,8 @@ internal sealed class VoteContest
         // After a silence, a node is trusted only once it has reported for a whole lease. Whatever silenced it may have
         // silenced its rivals too, and they need time to report. Also, a report that has waited in a queue may come
         // from a node that has died since.
-        var trustedAt = isKnown && now < last.ExpiresAt ? last.TrustedAt : expiresAt;
+        var hasReportedWithoutGap = isKnown && now < last.ExpiresAt;
+        var trustedAt = hasReportedWithoutGap ? last.TrustedAt : expiresAt;
         _reporters[node.Index] = new ReporterState(report, expiresAt, trustedAt, isSameClaim ? last.ClaimedAt : now);
         _connected += node;
     }
@@ -88,9 +89,9 @@ internal sealed class VoteContest
                 // This node's view is about to be replaced: it has lost a member, or shares one with the claimant. Its
                 // next view may contain all the other nodes, and will run the heuristics again.
                 var bestScore = report.Heuristics == HeuristicsResult.Off ? NeutralScore : PassedScore;
+                var possibleMembers = (others | report.Members) - claimant.Members;
                 yield return new Side(
-                    (others | report.Members) - claimant.Members, others.Count, bestScore * others.Count,
-                    SumWeights(others));
+                    possibleMembers, Connected: others.Count, Score: bestScore * others.Count, SumWeights(others));
             }
             else if (ledger.CheckClaim(report, identity).Outcome == VoteOutcome.Granted)
             {
@@ -100,8 +101,7 @@ internal sealed class VoteContest
     }
 
     /// <summary>
-    /// Builds a side. Its score is the number of connected members, plus those whose heuristics pass, minus those whose
-    /// heuristics fail.
+    /// Builds a side. Its score is the sum of the heuristics scores of its connected members.
     /// </summary>
     /// <param name="pendingScore">The score of a member whose heuristics are still running.</param>
     private Side BuildSide(NodeSet members, NodeSet connected, int pendingScore)

@@ -105,8 +105,8 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
         [.. _clusters.Values.Select(histories => Summarize(histories, now))];
 
     /// <summary>
-    /// Builds the status entry for one cluster name. It shows an active history, or else the one that polled last,
-    /// preferring those that are not superseded.
+    /// Builds the status entry for one cluster name. It shows an active history if there is one. Otherwise it shows the
+    /// history that polled last, and a superseded history only if all are superseded.
     /// </summary>
     private static ServedCluster Summarize(List<ArbiterHistory> histories, Instant now)
     {
@@ -134,7 +134,8 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
         if (histories.Count == 0 && _clusters.Count >= MaxClusters) return null;
         if (histories.Count >= MaxHistories)
         {
-            // Evict the longest silent history, preferring those that never had quorum or are superseded.
+            // Evict the history that has been silent longest. Those that never had quorum or are superseded go first,
+            // because false sorts before true.
             var silent =
                 histories.Where(each => now - each.LastPollAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
             if (silent.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.LastPollAt)) is not { } evicted)

@@ -101,7 +101,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     // Null while this node does not know its cluster's identity.
     private ClusterIdentity? _cluster;
 
-    // Whether the cluster has quorum at a protocol level that predates cluster identities.
+    // Whether the cluster runs at a protocol level that predates cluster identities, so that none is to be awaited.
     private bool _isLevelWithoutIdentities;
 
     // The values last raised with WitnessSeen, WitnessWarningChanged and VoteOutlookChanged.
@@ -286,6 +286,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         _started = started;
         _startedAt = now;
         _cluster = started.Cluster;
+
+        // Until the first quorate view shows the level, use the stored one. A new store's level says nothing yet.
         _isLevelWithoutIdentities = started is { Level: < FeatureLevel.Provenance, History.IsNew: false };
         Configure(now, effects);
     }
@@ -316,6 +318,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         _isQuorate = decided.Quorate && decided.View.Id == ViewId;
         if (_isQuorate) _voteNeededSince = null;
+
+        // Only a quorate view shows the cluster's level. A change alters the provenance in the polls, so poll at once.
         var isLevelWithoutIdentities = decided.View.Level < FeatureLevel.Provenance;
         if (!decided.Quorate || _isLevelWithoutIdentities == isLevelWithoutIdentities) return;
         _isLevelWithoutIdentities = isLevelWithoutIdentities;
@@ -369,7 +373,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             RaiseIfChanged(new WitnessSeen(link.Identity, link.IsDegraded, Links.Address), effects);
         if (verdict is null || verdict.View != ViewId) return;
         _lastVerdict = verdict;
+
+        // The witness defers a claim while a rival may still win, so ask again soon.
         if (verdict.Outcome == VoteOutcome.Deferred) PollAfter(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
+
         if (verdict.Outcome != VoteOutcome.Granted || HasVoteOf(verdict.Identity)) return;
 
         // Relay the new vote to the other members, which may not reach the witness themselves.
@@ -468,7 +475,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         // (scenario an-unplugged-node-loses-the-quorum-disk).
         var health = _isImpaired ? HeuristicsResult.Failed : Heuristics.Result;
         var generation = _started.Generation?.Number ?? 0;
-        // A node of an earlier release reports no services, and on a disk would rank the sides differently.
+
+        // Send the weight only if all nodes do. With a quorum disk each node ranks the sides itself, and a node of an
+        // earlier release, which knows no weights, would arrive at a different order.
         var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _serviceWeight : 0;
         var report = new PartitionReport(generation, ViewId, Members, state, health, Claim: null, Provenance, weight);
         var poll = new VotePoll(report, terms, AgeMs: (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
@@ -497,9 +506,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     }
 
     /// <summary>
-    /// Whether this node may send its claim now. A witness that the operator has removed is asked only after a delay,
-    /// as a last resort. Its vote could get a node fenced that is only restarting, and that the new rules wait for
-    /// (a-majority-survives-a-restart-during-a-change-of-witness).
+    /// Whether this node may send its claim now. It may not while another view is about to follow. A witness that the
+    /// operator has removed is asked only after a delay, as a last resort. The new quorum rules would wait for a node
+    /// that is merely restarting, whereas the old witness's vote could get that node fenced
+    /// (scenario a-majority-survives-a-restart-during-a-change-of-witness).
     /// </summary>
     private bool MayClaim(Instant now)
     {

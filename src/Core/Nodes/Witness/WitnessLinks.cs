@@ -63,7 +63,8 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
         TargetsPreviousWitness = previous is not null;
         if (ConfiguredLink is QuorumDiskLink disks)
         {
-            // Previous disks are served by the configured link, because the two sets of devices may overlap.
+            // Previous disks need no link of their own. The configured link serves them, because the two sets of
+            // devices may overlap, and a sector must have only one writer.
             disks.IncludePreviousDevices((previous as QuorumDiskOptions)?.Devices ?? []);
             if (previous is QuorumDiskOptions) previous = null;
         }

@@ -13,7 +13,7 @@ namespace Ocf.Nodes;
 /// <param name="Members">Empty before the first view.</param>
 /// <param name="Claim">Null unless the view asks for the vote.</param>
 /// <param name="Provenance">
-/// Null from release 0.2.0. It is sent at every protocol level, because a witness has no level.
+/// Null if the sender runs release 0.2.0. Later releases send it at every protocol level, because a witness has none.
 /// </param>
 /// <param name="Weight">
 /// The weight of the services that the node runs. The heavier of two equal sides gets the vote.
@@ -38,9 +38,9 @@ internal sealed partial record PartitionReport(
         && other.View == View && other.Members == Members;
 
     /// <summary>
-    /// Whether this report belongs to the history with the given generation and cluster identity. If only one of the
-    /// two has an identity, they match unless that one is original. An original cluster has had its identity since it
-    /// was founded, so it cannot be the same as a cluster without one.
+    /// Whether this report belongs to the history with the given generation and cluster identity. If only the report or
+    /// only the history has an identity, they match unless the one with the identity is original. An original cluster
+    /// has had its identity since it was founded, so it cannot be the same as a cluster without an identity.
     /// </summary>
     public bool BelongsToHistory(ulong generation, ulong cluster, bool isOriginal)
     {
