@@ -6,7 +6,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// A window lasts from <c>From</c> to <c>Until</c>, while its <c>During</c> step runs and its <c>Outside</c> step does
-/// not. A negative step index means that no step is named; <c>From</c> and <c>Until</c> then give a time.
+/// not. Steps are given by their index in the scenario, and a negative index means that no step is named. So a
+/// <c>From</c> or <c>Until</c> that matches <c>{ Step: &lt; 0 }</c> is a time, and any other is the start of a step.
 /// </remarks>
 internal sealed class WindowTracker : ClaimTracker
 {
@@ -35,8 +36,8 @@ internal sealed class WindowTracker : ClaimTracker
     }
 
     /// <summary>
-    /// False while the claim waits for its window to open or, if the window has an end, to close. A <c>sometimes</c>
-    /// claim does not keep the run going once its condition has had a chance to be seen.
+    /// Whether the run may end as far as this claim is concerned. That is so once the claim has failed, a
+    /// <c>sometimes</c> condition was seen, or the window has closed. A window without an end only has to have opened.
     /// </summary>
     public override bool IsDecided
     {
@@ -92,6 +93,7 @@ internal sealed class WindowTracker : ClaimTracker
         _wasOpen = true;
         _lastObservedAt = now;
         _observationCount++;
+        // Null means that the condition cannot be evaluated in this world.
         var isTrue = Claim.That.Judge(facts);
         if (isTrue is null) _unknownValues = Claim.That.Explain(facts);
         switch (Claim.Kind)

@@ -9,6 +9,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class BarrierWorkload(IClientEnvironment stage, Workload workload) : ClientWorkload(stage, workload)
 {
+    // By barrier number: the request that all clients of that barrier send, so that they agree on its rules.
     private readonly Dictionary<long, JoinBarrier> _joinRequests = [];
 
     protected override void StartClient(NodeId node, RandomSource random)
@@ -40,11 +41,12 @@ internal sealed class BarrierWorkload(IClientEnvironment stage, Workload workloa
 
         protected override void OnTurn()
         {
+            // A waiting client withdraws in one turn in eight.
             if (IsWaiting && RandomSource.Below(8) == 0) Send(new WithdrawFromBarrier(_enterCall));
             if (!_hasJoined || IsWaiting) return;
             IsWaiting = true;
-            // A withdrawal sent right after the entry races with the release. It has no timeout, which would hide a
-            // missing answer.
+            // One entry in six has no timeout and is withdrawn at once, so that the withdrawal races with the release.
+            // A timeout would end such a wait even if the node never answered the withdrawal, and so hide that bug.
             TimeSpan? timeout = RandomSource.Below(6) == 0
                 ? null
                 : TimeSpan.FromMilliseconds(RandomSource.OneOf(0, 300, 2000, 5000));
@@ -60,6 +62,7 @@ internal sealed class BarrierWorkload(IClientEnvironment stage, Workload workloa
             if (answer is WithdrawalTaken) return;
             _hasJoined = true;
             IsWaiting = false;
+            // The client ends if it was refused, or if the barrier has broken.
             if (answer is ProgramRefused) OnEnded();
             if (answer is BarrierTold { Outcome: BarrierOutcome.PartyLost or BarrierOutcome.TimedOut }) OnEnded();
         }

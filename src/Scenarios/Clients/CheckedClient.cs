@@ -36,12 +36,17 @@ internal abstract class CheckedClient(ClientWorkload workload, NodeId node, Rand
     public void OnWake()
     {
         if (_hasEnded) return;
-        // At the end of the workload a waiting client stays alive, so that a missing answer is detected.
-        var isFinished = !IsWaiting;
+        // While the workload is active, the client ends when its turns are used up. After that, it ends as soon as it
+        // awaits no answer. A waiting client stays alive, so that the checkers detect a missing answer.
+        bool isFinished;
         if (workload.IsActive)
         {
             isFinished = _remainingTurns <= 0;
             _remainingTurns--;
+        }
+        else
+        {
+            isFinished = !IsWaiting;
         }
 
         if (isFinished)
@@ -60,6 +65,9 @@ internal abstract class CheckedClient(ClientWorkload workload, NodeId node, Rand
         Receive(answer);
     }
 
+    /// <summary>
+    /// Ends the client and starts its replacement. It is called when the connection ends, and by a client that quits.
+    /// </summary>
     public void OnEnded()
     {
         if (_hasEnded) return;

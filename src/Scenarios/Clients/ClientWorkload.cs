@@ -14,6 +14,7 @@ internal abstract class ClientWorkload(IClientEnvironment stage, Workload worklo
 
     public KvHistory? RecordedHistory => null;
 
+    /// <summary>Whether the run need not wait for this workload: it has no end time, or that time has passed.</summary>
     public bool IsFinished => workload.Until is null || stage.Now >= _endTicks;
 
     public IClientEnvironment Stage => stage;
@@ -50,7 +51,7 @@ internal abstract class ClientWorkload(IClientEnvironment stage, Workload worklo
         stage.ScheduleWake(minimumDelay + random.Draw(workload.Think), new Client(this, random));
 
     /// <summary>Starts a slot's next client on a random running node, or tries again later if none runs.</summary>
-    private void Begin(RandomSource random)
+    private void StartNextClient(RandomSource random)
     {
         if (!IsActive) OnSlotFinished();
         else if (stage.PickRunningNode(random) is { } node) StartClient(node, random);
@@ -60,6 +61,6 @@ internal abstract class ClientWorkload(IClientEnvironment stage, Workload worklo
     /// <summary>The timer that starts the next client of a slot.</summary>
     private sealed class Client(ClientWorkload workload, RandomSource random) : ITimerTarget
     {
-        public void OnWake() => workload.Begin(random);
+        public void OnWake() => workload.StartNextClient(random);
     }
 }

@@ -15,12 +15,14 @@ internal sealed class ClusterTopicWorkload(IClientEnvironment stage, Workload wo
 
     protected override void StartClient(NodeId node, RandomSource random)
     {
-        // The topics for views, liveness and groups are published by a separate protocol.
+        // One client in three reads a topic about views, incarnations (Lives), liveness or groups, which a separate
+        // protocol publishes. The others read any topic of the cluster.
         var topic = random.Below(3) == 0
             ? random.OneOf(Topics.Membership, Topics.Lives, Topics.Liveness, Topics.Groups)
             : ClusterTopic.All[(int)random.Below(ClusterTopic.All.Count)].Name;
         var openRequest = new UseTopic(topic, TopicAct.Open, Cursor: "", Number: 0, Once: "", Timeout);
-        // The current view is published again after a removal, which would hide a view that is wrongly published twice.
+        // One client in ten removes its topic, unless that topic is exempt. After a removal the cluster publishes the
+        // current view again, and that repetition would hide a view that is wrongly published twice.
         var removesTopic = random.Below(10) == 0 && topic is not (Topics.Membership or Topics.Lives or Topics.Audit);
         var firstRequest = removesTopic ? openRequest with { Act = TopicAct.Remove, Number = null } : openRequest;
         new Reader(this, node, random, topic, firstRequest).Start(firstRequest);

@@ -18,6 +18,7 @@ internal sealed class EventWorkload(IClientEnvironment stage, Workload workload)
 
     protected override void StartClient(NodeId node, RandomSource random)
     {
+        // One client in three publishes. A quarter of the others read two topics, and the rest read one.
         if (random.Below(3) == 0)
         {
             new RepeatingClient(this, node, random, NextPublishRequest).Start(NextPublishRequest(random));
@@ -32,13 +33,12 @@ internal sealed class EventWorkload(IClientEnvironment stage, Workload workload)
             return;
         }
 
-        var openRequest = new UseTopic(
-            PickTopic(random),
-            TopicAct.Open,
-            random.OneOf("", "c"),
-            random.Below(2) == 0 ? 0 : null,
-            Once: "",
-            Timeout);
+        var topic = PickTopic(random);
+        // An empty name means that the client reads without a cursor.
+        var cursor = random.OneOf("", "c");
+        // Reading begins after this event: zero is the start of the topic, and null its latest event.
+        ulong? startAfter = random.Below(2) == 0 ? 0 : null;
+        var openRequest = new UseTopic(topic, TopicAct.Open, cursor, startAfter, Once: "", Timeout);
         new Reader(this, node, random, openRequest).Start(openRequest);
     }
 
@@ -51,15 +51,12 @@ internal sealed class EventWorkload(IClientEnvironment stage, Workload workload)
         _publishedCount++;
         var text = $"{Id}/{_publishedCount}";
         TimeSpan? retention = random.Below(5) == 0 ? TimeSpan.FromSeconds(random.Below(5)) : null;
-        _lastPublishRequest = new PublishEvent(
-            PickTopic(random),
-            text,
-            random.OneOf("a", "b"),
-            Publisher: "",
-            (int)random.Below(4),
-            retention,
-            text,
-            Timeout);
+        var topic = PickTopic(random);
+        var subject = random.OneOf("a", "b");
+        var priority = (int)random.Below(4);
+        // The unique text is also the id (Once) that keeps a repeated request from taking effect twice.
+        _lastPublishRequest =
+            new PublishEvent(topic, text, subject, Publisher: "", priority, retention, Once: text, Timeout);
         return _lastPublishRequest;
     }
 

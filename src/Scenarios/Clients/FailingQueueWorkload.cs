@@ -12,7 +12,8 @@ internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload wo
     : ClientWorkload(stage, workload)
 {
     /// <summary>
-    /// Marks messages that are accepted only by a cluster in which returning a message does not use up an attempt.
+    /// Ends the text of each message that is put with <see cref="PutWithOrder"/>. Workers return only such messages,
+    /// because a cluster that accepts that request does not count a return as a failed attempt.
     /// </summary>
     private const string OrderedSuffix = "/ordered";
 
@@ -57,9 +58,10 @@ internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload wo
             {
                 if (message.Text.EndsWith(OrderedSuffix, StringComparison.Ordinal) && RandomSource.Below(8) == 0)
                     return new ReturnToQueue(LastCall);
-                // Taking the next message without finishing this one counts as a failed attempt.
-                var succeeds = message.Number % 3 > 0 || message.Attempt > QueuedEntry.AttemptsBeforeBackoff + 1;
-                if (succeeds) return new FinishInQueue(FirstCall, message.Token);
+                var isFailingMessage = message.Number % 3 == 0;
+                var wasPausedTwice = message.Attempt > QueuedEntry.AttemptsBeforeBackoff + 1;
+                if (!isFailingMessage || wasPausedTwice) return new FinishInQueue(FirstCall, message.Token);
+                // Otherwise the worker takes the next message without finishing this one, which fails this attempt.
             }
 
             if (answer is not ProgramRefused) return new TakeFromQueue(FirstCall);
@@ -78,7 +80,8 @@ internal sealed class FailingQueueWorkload(IClientEnvironment stage, Workload wo
         {
             if (answer is not QueueListed([_, ..] messages, _)) return new ListQueue(_queueName, After: 0);
             var message = messages[(int)RandomSource.Below(messages.Count)];
-            return new EditQueue(_queueName, message.Number, RandomSource.Below(2) == 0, Once: "", Timeout);
+            var retriesInsteadOfRemoving = RandomSource.Below(2) == 0;
+            return new EditQueue(_queueName, message.Number, retriesInsteadOfRemoving, Once: "", Timeout);
         }
     }
 

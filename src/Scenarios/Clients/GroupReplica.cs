@@ -23,7 +23,9 @@ internal sealed class GroupReplica(ulong replicaId, Func<ReceivedGroupEvent, ulo
     private bool _isAwaitingState;
     private bool _isJoined;
 
-    // The replica's lineage. Replicas of one lineage stay equal if they lose the same members in the same state.
+    // Identifies the replicas that must equal this one. A joining replica adopts the lineage together with the state.
+    // When a member is lost with its node, the digest is mixed into the lineage. So the replicas on the two sides of a
+    // partition get different lineages, and are no longer compared with each other.
     private ulong _lineage = replicaId;
 
     /// <summary>The state that a joining client is sent: eight bytes of digest, then eight of lineage.</summary>

@@ -43,7 +43,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         private readonly GroupReplica _replica = new(workload.NextReplicaId(), workload.MatchesOtherReplicas);
         private readonly LongMessageChecker _longMessageChecker = new(workload.Stage.ReportWrongAnswer);
 
-    // How many parts of long messages have been sent. Each long message has the same number of parts.
+        // How many parts of long messages have been sent. Each long message has the same number of parts.
         private int _sentPartCount;
 
         // This client's id in the group; null until it has seen its own join.
@@ -94,6 +94,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
             workload.WakeAfterThinkTime(this, random);
         }
 
+        /// <summary>Returns a request with one to three short messages, each of which holds its own number.</summary>
         private SayInGroup NextMessages()
         {
             var messages = new Payload[1 + random.Below(3)];
@@ -102,8 +103,8 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         }
 
         /// <summary>
-        /// Returns the next part of a long message. Long messages are numbered separately, with negative numbers,
-        /// because a new view may drop those that need quorum.
+        /// Returns the next part of a long message. A new view may drop a long message that needs quorum, which would
+        /// leave a gap in the numbers of the short messages. So long messages have their own numbers: -1, -2 and so on.
         /// </summary>
         private SayInGroup NextPart()
         {
@@ -119,6 +120,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         {
             var stage = workload.Stage;
             if (answer is GroupChanged or GroupQuorumTold) stage.RecordExchange(node, new ProgramTalked(this, answer));
+            // From here on the answer has only complete messages, and a long one is represented by its last part.
             answer = _longMessageChecker.Receive(answer);
             if (answer is GroupChanged changed)
             {
@@ -164,7 +166,7 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         private void CheckMessage(MessageTold message)
         {
             workload._orderChecker.CheckDelivery(message, ref _lastMessage);
-            // Only this client's own messages are counted here, and no later part of a long message.
+            // Check that this client receives its own short messages in order. IsRest marks the end of a long message.
             if (message.IsRest || message.From != _self) return;
             _receivedCount++;
             if (BitConverter.ToInt32(message.Content.Bytes.Span) != _receivedCount)

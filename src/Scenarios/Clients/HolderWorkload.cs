@@ -17,11 +17,16 @@ internal sealed class HolderWorkload(IClientEnvironment stage, Workload workload
     {
         var client = new Client(this, node, random);
         var name = $"e{random.Below(KeyCount)}";
-        var permit = _usesSemaphores
-            ? new HoldPermit($"{Id}/{name}", HolderKeys.PermitsPerSemaphore, ++_permitRequestCount, Text: "")
-            : null;
-        if (permit is null) client.Begin(name, new HoldEntry(name, "", IsExclusive: true));
-        else client.Begin(HolderKeys.GetKey(permit), permit);
+        if (_usesSemaphores)
+        {
+            _permitRequestCount++;
+            var permit = new HoldPermit($"{Id}/{name}", HolderKeys.PermitsPerSemaphore, _permitRequestCount, Text: "");
+            client.Begin(HolderKeys.GetKey(permit), permit);
+        }
+        else
+        {
+            client.Begin(name, new HoldEntry(name, "", IsExclusive: true));
+        }
     }
 
     private sealed class Client(HolderWorkload workload, NodeId node, RandomSource random) : ITimedClient

@@ -69,7 +69,8 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
         /// </summary>
         private void PollLeader()
         {
-            if (_token > 0) return;
+            var isElected = _token > 0;
+            if (isElected) return;
             ReadEntry(rules.LeadKey, lead => ReadEntry(rules.RenewalKey, renewal =>
             {
                 // Look returns the change that removes the leader if neither entry has changed for a whole lease.
@@ -102,20 +103,25 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             }
         }
 
-        /// <summary>Begins or extends the time as leader. A candidate that is not leading ends on a failure.</summary>
+        /// <summary>
+        /// Handles the result of a renewal. A success begins or extends the time as leader. After a failure, a leader
+        /// tries again, and a candidate that is not leading ends.
+        /// </summary>
         /// <param name="leaseEnd">The new end of the lease; zero if the lease was not renewed in time.</param>
         private void OnRenewed(long leaseEnd)
         {
-            if (leaseEnd == 0 && _leaseEnd == 0)
+            var isRenewed = leaseEnd != 0;
+            var isLeading = _leaseEnd != 0;
+            if (!isRenewed && !isLeading)
             {
                 OnEnded();
                 return;
             }
 
             Schedule(rules.BetweenRenewals.Ticks, Renew);
-            if (leaseEnd == 0) return;
+            if (!isRenewed) return;
             // The first renewal makes this candidate the leader, which is recorded for the invariant checkers.
-            if (_leaseEnd == 0) _stage.HoldersOf(rules.LeadKey).Add(new EntryHolder(node, _token));
+            if (!isLeading) _stage.HoldersOf(rules.LeadKey).Add(new EntryHolder(node, _token));
             _leaseEnd = leaseEnd;
             // Stop leading when the lease expires, unless a later renewal has extended it.
             Schedule(leaseEnd - _stage.Now, () =>

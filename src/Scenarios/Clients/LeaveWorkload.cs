@@ -45,7 +45,11 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
         }
     }
 
-    /// <summary>Answers the steps of a leave, and checks their order and that its node waits for its answer.</summary>
+    /// <summary>
+    /// Answers the steps of a leave, checks their order, and checks that its node waits for its answer. A leave begins
+    /// with <c>Validate</c>, which a client may veto (<c>Aborted</c>). At <c>Start</c> the node waits until its clients
+    /// have finished their work. <c>Completed</c> says that the node has left.
+    /// </summary>
     private sealed class Watcher : CheckedClient
     {
         private readonly IClientEnvironment _stage;
@@ -60,7 +64,8 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
         // A node without quorum does not wait for the client's work. Assume no quorum until the node reports otherwise.
         private bool _lacksQuorum = true;
 
-        // The node must wait for the client's work until this time. It has a margin for late answers and clock drift.
+        // The node must wait for the client's work until this time; zero if it need not wait. The time is a quarter of
+        // the leave's timeout after the Start step, which leaves a margin for late answers and clock drift.
         private long _nodeMustWaitUntil;
 
         public Watcher(LeaveWorkload workload, NodeId node, RandomSource random)
@@ -75,7 +80,7 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
         {
             if (_hangs || _unansweredSteps is not [var leaveStep, ..]) return;
             _unansweredSteps.RemoveAt(0);
-            if (leaveStep.Node == "") _nodeMustWaitUntil = 0;
+            if (IsAboutOwnNode(leaveStep)) _nodeMustWaitUntil = 0;
             var veto = RandomSource.Below(3) == 0 ? "it is busy" : "";
             Send(new FinishLeaveStep(FirstCall, leaveStep.Number, veto, leaveStep.Node));
         }
@@ -86,20 +91,24 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
             if (_lacksQuorum) _nodeMustWaitUntil = 0;
             if (answer is not LeaveStepTold leaveStep) return;
             var previous = _lastStepByNode.GetValueOrDefault(leaveStep.Node);
-            if (leaveStep.Number == previous?.Number) return;
+            var isRepetition = leaveStep.Number == previous?.Number;
+            if (isRepetition) return;
             _lastStepByNode[leaveStep.Node] = leaveStep;
             _unansweredSteps.RemoveAll(each => each.Node == leaveStep.Node);
             if (leaveStep.Step is LeaveStep.Validate or LeaveStep.Start) _unansweredSteps.Add(leaveStep);
             if (previous is not null && !MayFollow(previous.Step, leaveStep))
                 ReportViolation($"is told {leaveStep.Step} after {previous.Step}");
-            if (leaveStep.Node != "") return;
+            if (!IsAboutOwnNode(leaveStep)) return;
 
-            // The remaining checks concern only the leave of the client's own node.
+            // The remaining checks concern only the leave of the client's own node. They need to know whether that
+            // node has quorum, so the client starts to watch the membership at the first step.
             if (previous is null) Send(new WatchMembership());
             if (_stage.Now < _nodeMustWaitUntil) ReportViolation("has yet to finish its work, and its node has left");
             if (previous is not null && leaveStep.Step == LeaveStep.Start && !_lacksQuorum)
                 _nodeMustWaitUntil = _stage.Now + Timeout.Ticks / 4;
         }
+
+        private static bool IsAboutOwnNode(LeaveStepTold leaveStep) => leaveStep.Node == "";
 
         /// <summary>
         /// Returns whether a leave step may follow the previous one. After a completed leave only another member can
@@ -109,7 +118,7 @@ internal sealed class LeaveWorkload(IClientEnvironment stage, Workload workload)
         {
             (LeaveStep.Validate, var step) => step is LeaveStep.Start or LeaveStep.Aborted,
             (LeaveStep.Start, var step) => step is LeaveStep.Completed,
-            (_, LeaveStep.Validate or LeaveStep.Start) => previous != LeaveStep.Completed || next.Node != "",
+            (_, LeaveStep.Validate or LeaveStep.Start) => previous != LeaveStep.Completed || !IsAboutOwnNode(next),
             _ => false,
         };
 

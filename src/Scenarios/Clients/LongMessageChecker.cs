@@ -43,7 +43,9 @@ internal sealed class LongMessageChecker(Action<string> reportViolation)
     {
         var hasIncomplete = _incompleteBySender.Remove(delivered.From, out var incomplete);
         if (hasIncomplete && !delivered.IsRest) reportViolation("a long message has neither ended nor been abandoned");
-        if (!delivered.IsPart && !delivered.IsRest) return true;
+        var isShortMessage = !delivered.IsPart && !delivered.IsRest;
+        if (isShortMessage) return true;
+        // A client that has joined in the middle of a long message skips the remaining parts.
         if (delivered.IsRest && !hasIncomplete) return false;
         var message = BitConverter.ToInt32(delivered.Content.Bytes.Span);
         var partIndex = delivered.Content.Bytes.Span[^1];

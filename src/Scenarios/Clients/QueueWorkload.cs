@@ -28,11 +28,15 @@ internal sealed class QueueWorkload(IClientEnvironment stage, Workload workload)
         if (_lastPutRequest is not null && random.Below(5) == 0) return _lastPutRequest;
         _messageCount++;
         var text = $"{Id}/{_messageCount}";
-        _lastPutRequest = new PutInQueue(PickQueue(random), text, (int)random.Below(4), text, Timeout);
+        // The unique text is also the id (Once) that keeps a repeated request from taking effect twice.
+        _lastPutRequest = new PutInQueue(PickQueue(random), text, (int)random.Below(4), Once: text, Timeout);
         return _lastPutRequest;
     }
 
-    /// <summary>Takes messages and finishes seven in eight. The others go back when it takes the next.</summary>
+    /// <summary>
+    /// Takes messages and finishes seven in eight. An unfinished message returns to the queue when the worker takes
+    /// the next one.
+    /// </summary>
     private sealed class Worker(QueueWorkload workload, NodeId node, RandomSource random)
         : ChainingClient(workload, node, random)
     {

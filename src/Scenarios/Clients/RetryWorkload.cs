@@ -24,11 +24,11 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
 
     protected override void StartClient(NodeId node, RandomSource random)
     {
-        // The client later reads by prefix, without the last digit of the name, so one answer shows up to ten changes.
+        // Each change has its own name, which ends in a nine-digit counter.
         _changeCount++;
         var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{_changeCount:D9}");
-        // Each kind of change leaves a trace under its key: an increment, a conditional write, a queued message or an
-        // event.
+        // Pick one of four changes: an increment, a conditional write, a queued message or an event. Key is where its
+        // effect shows in the replicated state, and Request builds the request for a given session.
         (string Key, Func<SessionSequence?, ClientRequest> Request) change = random.Below(4) switch
         {
             0 => (name, session => new ChangeState(
@@ -57,7 +57,8 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
     }
 
     /// <summary>
-    /// Returns a new session number. It is not random, because a shrunk run would generate the same number repeatedly.
+    /// Returns a new session number. It comes from a counter, because the random source of a shrunk run (a failed run
+    /// that is replayed with simplified choices) would return the same number repeatedly.
     /// </summary>
     private ulong NextSession()
     {
@@ -79,15 +80,23 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
         : ITimerTarget
     {
         private readonly long _deadline = workload.Stage.Now + DeadlineMultiplier * workload._timeout.Ticks;
+
+        // The final result of the change; null while the client is still trying.
         private StateResult? _result;
 
         public void OnWake()
         {
             if (!workload.IsActive) return;
-            if (workload.Stage.Now >= _deadline) _result ??= retry.AtTimeout;
+            var isPastDeadline = workload.Stage.Now >= _deadline;
+            if (isPastDeadline) _result ??= retry.AtTimeout;
             if (workload.Stage.PickRunningNode(random) is not { } node)
+            {
+                // No node is running, so try again later.
                 workload.Stage.ScheduleWake(workload._timeout.Ticks, this);
-            else if (_result is { } result) ReadEffect(node, new ConcludedChange(key, result.Outcome));
+                return;
+            }
+
+            if (_result is { } result) ReadEffect(node, new ConcludedChange(key, result.Outcome));
             else if (retry.NeedsSession) OpenSession(node);
             else SendAttempt(node);
         }
@@ -114,6 +123,10 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
             workload.WakeAfterThinkTime(this, random);
         });
 
+        /// <summary>
+        /// Reads the change's effect for the checker. The prefix lacks the last digit of the key, so the answer also
+        /// shows the effects of up to nine other changes.
+        /// </summary>
         private void ReadEffect(NodeId node, ConcludedChange change) =>
             Send(node, new ReadState(key[..^1], IsPrefix: true, IsNewest: true, IsWatch: false, After: 0), answer =>
             {

@@ -149,7 +149,8 @@ internal sealed class StateWorkload : IClientWorkload
         }
 
         /// <summary>
-        /// Encodes a value as text, an integer or bytes in turn, so that each register holds all three types.
+        /// Encodes a value as text, an integer or bytes, depending on its remainder when divided by three. So each
+        /// register holds all three types over time, and a reader can tell which type a value must have.
         /// </summary>
         private static StateWrite EncodeValue(string key, long value) => (value % 3) switch
         {
@@ -159,7 +160,8 @@ internal sealed class StateWorkload : IClientWorkload
         };
 
         /// <summary>
-        /// Decodes a value. One that has changed its type is returned as a value that no client has written.
+        /// Decodes a value. If it has another type than it was written with, the result is negative. No client writes
+        /// a negative value, so the check of the history then fails.
         /// </summary>
         private static long DecodeValue(EntryTold entry) => entry.Type switch
         {
@@ -168,7 +170,7 @@ internal sealed class StateWorkload : IClientWorkload
             _ => NegateIfWrongType(BitConverter.ToInt64(entry.Bytes.Bytes.Span), type: 2),
         };
 
-        /// <summary>Returns the value if it was written with this type, and otherwise its negation.</summary>
+        /// <summary>Returns the value if it has the remainder that its type implies, and else its negation.</summary>
         private static long NegateIfWrongType(long value, int type) => value % 3 == type ? value : -value;
 
         private void Complete(EntryType type, string error = "")

@@ -22,14 +22,17 @@ internal sealed class TransientKeyWorkload(IClientEnvironment stage, Workload wo
         var key = $"{TransientEntryChecker.Prefix}{Id}/{_keyCount}";
         if (_lastHeldKey is { } heldKey && random.Below(3) == 0)
         {
+            // Watch the entry that another client holds.
             new ExpiryClient(this, node, random, heldKey).Start(CreateRead(heldKey, isWatch: true));
         }
         else if (random.Below(4) > 0)
         {
+            // Write an entry with a time to live.
             new ExpiryClient(this, node, random, key).Start(CreateExpiringWrite(key, random));
         }
         else
         {
+            // Hold an entry that ends with this client, and read it repeatedly.
             var holder = new RepeatingClient(this, node, random, _ => CreateRead(key, isWatch: false));
             _lastHeldKey = key;
             holder.Start(new HoldEntry(key, "", IsExclusive: false));
@@ -58,14 +61,19 @@ internal sealed class TransientKeyWorkload(IClientEnvironment stage, Workload wo
 
         protected override void OnTurn()
         {
-            if (_isWritten) Send(
-                RandomSource.Below(2) == 0 ? CreateExpiringWrite(key, RandomSource) : CreateRead(key, isWatch: true));
+            if (_isWritten)
+            {
+                if (RandomSource.Below(2) == 0) Send(CreateExpiringWrite(key, RandomSource));
+                else Send(CreateRead(key, isWatch: true));
+            }
+
             _isWritten = false;
         }
 
         protected override void Receive(ClientAnswer answer)
         {
             _isWritten = answer is StateChanged { Result.Outcome: StateOutcome.Done };
+            // While the watched entry exists, the cluster still has to report its removal.
             IsWaiting = answer is StateTold { Entries.Count: > 0 };
             if (!_isWritten && !IsWaiting) OnEnded();
         }

@@ -15,11 +15,12 @@ internal sealed class VoterWorkload(IClientEnvironment stage, Workload workload)
     {
         var member = new Member(this, node, random);
         var group = random.Below(KeyCount);
-        // The groups differ in their rules by number, so that several combinations are covered.
-        var quorum = group % 2 == 0 ? GroupQuorumRule.None : GroupQuorumRule.Majority;
+        // Even and odd groups have different rules, and groups 0 and 1 admit every client without a vote.
+        var isEvenGroup = group % 2 == 0;
+        var quorum = isEvenGroup ? GroupQuorumRule.None : GroupQuorumRule.Majority;
         var admission = group < 2
             ? null
-            : new Admission(VoteTimeLimit, ApprovesByDefault: group % 2 == 0, NeedsMajority: group % 2 == 1);
+            : new Admission(VoteTimeLimit, ApprovesByDefault: isEvenGroup, NeedsMajority: !isEvenGroup);
         var weight = (int)random.Below(4);
         member.Join(new JoinVoting($"g{group}", Text: "", weight, quorum, Admission: admission));
     }

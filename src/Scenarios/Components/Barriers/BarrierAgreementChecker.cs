@@ -4,22 +4,26 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S11: a generation of a barrier ends in the same way for all its parties, and no party passes before all have
-/// entered. A client never enters twice with the same text, so the text identifies an arrival.
+/// Checks S11 (barrier-agreement): a generation of a barrier ends in the same way for all its parties, and no party
+/// passes before all have entered. A client never enters twice with the same text, so the text identifies an arrival.
 /// </summary>
 /// <remarks>
 /// A party is a client of the barrier. A generation is one use of the barrier, from the first arrival to its outcome.
-/// Each check returns a description of a violation, or null.
+/// Each check returns a description of a violation, or null. The base class's <c>MatchesFirstSeen</c> records the first
+/// value for a key, and returns whether a later value equals it.
 /// </remarks>
 internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientChecker<BarrierAgreementChecker.Party>(truth)
 {
+    // Stands for the generation of an arrival that was withdrawn, and so has passed in none.
+    private const ulong NoGeneration = 0;
+
     // The first reported outcome of each generation.
     private readonly Dictionary<(ulong Barrier, ulong Generation), BarrierTold> _outcomes = [];
 
     // Every arrival so far.
     private readonly HashSet<(ulong Party, string Text)> _entered = [];
 
-    // By arrival: the generation in which it passed, or zero if it was withdrawn.
+    // By arrival: the generation in which it passed, or NoGeneration if it was withdrawn.
     private readonly Dictionary<(ulong Party, string Text), ulong> _generationByArrival = [];
 
     protected override Party? CreateClientState(Message firstMessage) =>
@@ -43,9 +47,8 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
             case BarrierTold response:
                 var arrival = (client.Id, client.ArrivalText ?? "");
                 client.ArrivalText = null;
-                // MatchesFirstSeen records the first value for a key, and returns whether a later value equals it.
                 if (response.Outcome == BarrierOutcome.Withdrawn)
-                    return MatchesFirstSeen(_generationByArrival, arrival, 0UL)
+                    return MatchesFirstSeen(_generationByArrival, arrival, NoGeneration)
                         ? null
                         : "has withdrawn, and others have passed with it";
                 // The parties get equal answers except for their own id, so clear that before comparing.
@@ -66,18 +69,24 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
     private string? CheckRelease(JoinBarrier rules, BarrierTold released)
     {
         foreach (var (id, node, text) in released.Parties)
-            if (!_entered.Contains((id, text))
-                || !MatchesFirstSeen(_generationByArrival, (id, text), released.Generation))
-                return $"passes with a party on {node} that does not wait at the barrier";
+        {
+            // The party must have entered, and that arrival must not have been withdrawn or have passed before.
+            var wasWaiting = _entered.Contains((id, text))
+                && MatchesFirstSeen(_generationByArrival, (id, text), released.Generation);
+            if (!wasWaiting) return $"passes with a party on {node} that does not wait at the barrier";
+        }
+
         // A barrier that shrinks releases fewer parties after a loss, so completeness cannot be demanded.
         if (rules.OnLoss == PartyLoss.Shrink) return null;
-        // A party whose id is above those of all released parties may have joined after the release.
+        // Ids grow in the order of joining. A party with a higher id than all released parties may have joined after
+        // the release, so only the earlier parties are expected in it.
         var highestId = released.Parties.Max(party => party.Id);
         var earlierParties = Clients.Where(each => each.Barrier == released.Barrier && each.Id <= highestId);
         var isComplete = rules.Parties switch
         {
             BarrierParties.Count => released.Parties.Count == rules.Count,
             BarrierParties.Nodes => released.Parties.Select(party => party.Node).ToHashSet().SetEquals(rules.Nodes),
+            // The barrier waits for every client that has joined it.
             _ => earlierParties.All(each => released.Parties.Any(party => party.Id == each.Id)),
         };
         return isComplete ? null : $"passes '{rules.Barrier}' before all parties have entered";
@@ -88,8 +97,10 @@ internal sealed class BarrierAgreementChecker(IProgramTruth truth) : ClientCheck
     {
         public JoinBarrier Rules => rules;
 
+        /// <summary>The party's id, from the answer to its join; zero before that answer.</summary>
         public ulong Id { get; set; }
 
+        /// <summary>The barrier's id, from the same answer.</summary>
         public ulong Barrier { get; set; }
 
         /// <summary>The text with which the party entered; null while it is not waiting.</summary>

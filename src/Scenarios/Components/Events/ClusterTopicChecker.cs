@@ -5,9 +5,9 @@ using Ocf.Events;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S9 for the cluster's built-in topics: all readers receive the same event for each number, each line matches
-/// its topic's schema, and each view is published once and in order. The same set of incarnations is never published
-/// twice in a row, and the last set matches a current view.
+/// Checks S9 (event-order) for the cluster's built-in topics: all readers receive the same event for each number, each
+/// line matches its topic's schema, and each view is published once and in order. The topic <c>Lives</c> lists the
+/// members' incarnations. It must never have the same list twice in a row, and its last list must match a current view.
 /// </summary>
 internal sealed class ClusterTopicChecker(ITruth truth)
 {
@@ -22,8 +22,8 @@ internal sealed class ClusterTopicChecker(ITruth truth)
     public bool HasEvent(string topic, ulong number) => _events.ContainsKey((topic, number));
 
     /// <summary>
-    /// Returns whether a reader of the incarnations topic is owed another event, because the last one that it read is
-    /// unknown or matches no node's current view.
+    /// Returns whether a reader of the topic <c>Lives</c> must receive another event. It must if the last event that it
+    /// has read is unknown to this checker, or matches no node's current view.
     /// </summary>
     public bool IsIncarnationEventDue(ReadEvents read)
     {
@@ -55,7 +55,9 @@ internal sealed class ClusterTopicChecker(ITruth truth)
         }
 
         // Each number in the range that the answer covers must be either delivered or reported as lost.
-        return response.Last - read.After > response.Lost + (ulong)response.Events.Count
+        var coveredCount = response.Last - read.After;
+        var accountedCount = response.Lost + (ulong)response.Events.Count;
+        return coveredCount > accountedCount
             ? $"misses an event of '{read.Topic}' after number {read.After}"
             : null;
     }
@@ -63,9 +65,16 @@ internal sealed class ClusterTopicChecker(ITruth truth)
     /// <summary>
     /// Whether two reports of an event are equal. One may lack the name of a publisher that has been removed.
     /// </summary>
-    private bool AreSame(EventTold first, EventTold other) => first == other
-        || ((first with { Node = "" } == other || other with { Node = "" } == first)
-            && RemovedPublisherExemption.Excuses(truth, first.Node + other.Node));
+    private bool AreSame(EventTold first, EventTold other)
+    {
+        if (first == other) return true;
+        var differOnlyInMissingPublisher = first with { Node = "" } == other || other with { Node = "" } == first;
+        if (!differOnlyInMissingPublisher) return false;
+
+        // One of the two names is empty, so joining them gives the other.
+        var publisher = first.Node + other.Node;
+        return RemovedPublisherExemption.Excuses(truth, publisher);
+    }
 
     /// <summary>Compares an event with earlier reports of it or, if new, with its schema and predecessor.</summary>
     private string? FindViolation(string topic, EventTold published)
@@ -82,12 +91,17 @@ internal sealed class ClusterTopicChecker(ITruth truth)
         return isStale ? $"is told '{published.Text}' after '{previous.Text}'" : null;
     }
 
-    /// <summary>Whether an event has no later view than its predecessor, or the same set of incarnations.</summary>
+    /// <summary>
+    /// Whether an event should not have followed the previous one. A membership event must have a later view, and an
+    /// event of the topic <c>Lives</c> a different set of incarnations.
+    /// </summary>
     private static bool IsStaleSuccessor(string topic, EventTold published, EventTold previous)
     {
         if (topic == Topics.Membership) return ParseViewId(published).CompareTo(ParseViewId(previous)) <= 0;
-        return topic == Topics.Lives
-            && published.Text.Split('=', ',').ToHashSet().SetEquals(previous.Text.Split('=', ','));
+        if (topic != Topics.Lives) return false;
+
+        // Compare the texts as sets of their fields, so that the order of the members does not matter.
+        return published.Text.Split('=', ',').ToHashSet().SetEquals(previous.Text.Split('=', ','));
     }
 
     /// <summary>Parses the view id of a membership event, which has the form EPOCH.FOUNDER.</summary>

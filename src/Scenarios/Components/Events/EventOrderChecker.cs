@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S9: each event has exactly one number and each number one event, a reader is notified of every event that it
-/// misses, and a cursor never moves backwards. Events of different topics arrive in the order of their ids. The checker
-/// relies on clients giving each event a unique text, and having one open request at a time.
+/// Checks S9 (event-order): each event has exactly one number and each number one event, a reader is notified of every
+/// event that it misses, and a cursor never moves backwards. Events of different topics arrive in the order of their
+/// ids. The checker relies on clients giving each event a unique text, and having one open request at a time.
 /// </summary>
 /// <remarks>
 /// An event's number is its position in its topic, and its id orders it among the events of all topics. A cursor is a
@@ -38,6 +38,7 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
     protected override string? DescribeAwaitedAnswer(User client)
     {
         if (client.PendingRequest is not ReadEvents { Subjects: [] } read) return null;
+        // Places has each topic of the read, with the number of the last event that the client has seen there.
         var dueEvents =
             from position in read.Places
             where _texts.ContainsKey((position.Topic, position.After + 1))
@@ -49,7 +50,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
 
     protected override string? CheckMessage(User client, Message exchanged)
     {
-        // The message is a new request of the client, or else the answer to its pending request.
+        // The message is either a new request, which becomes the pending one, or the answer to the pending request.
+        // A client has one open request at a time, so the switch below pairs each request with its answer.
         var request = client.PendingRequest;
         client.PendingRequest = exchanged as ClientRequest;
         // A successful change returns a number: that of the published event, or the position of the cursor.
@@ -63,7 +65,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
         {
             case PublishEvent publish when resultNumber is { } number:
                 return RecordEventNumber(publish.Topic, number, publish.Text);
-            // Opening a cursor returns its position. The comparison is false if the request has failed.
+            // Opening a cursor returns its position, which must not lie before the acknowledged one. If the request has
+            // failed, resultNumber is null and the comparison is false.
             case UseTopic { Act: TopicAct.Open } topicRequest when resultNumber < client.AcknowledgedPosition:
                 return $"finds the cursor '{topicRequest.Cursor}' at {resultNumber} after event "
                     + $"{client.AcknowledgedPosition} was acknowledged";
@@ -128,7 +131,8 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
                 read.Subjects is [] || (publishRequest is not null && read.Subjects.Contains(publishRequest.Subject));
             if (isReported && !matchesFilter) return $"is told event {number} of '{read.Topic}' against its filter";
             if (isReported || !matchesFilter) continue;
-            // An event may be lost only if it has a retention time or its topic may be full, and the answer counts it.
+            // The reader has missed this event. That is allowed only if the event can have been deleted (it has a
+            // retention time, or its topic may be full), and if the answer includes it in its count of lost events.
             var mustBeRetained = publishRequest is { Retention: null } && _published.Count <= Topics.MaxEvents;
             skipped++;
             if (mustBeRetained || skipped > response.Lost) return $"misses event {number} of '{read.Topic}'";

@@ -3,10 +3,10 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S2: no resource is recovered from a lost node before that node is off. A start may begin only if no other
-/// powered node may still be running the resource. A node may be running it from the moment it begins a start until it
-/// stops the resource or finds it stopped. A clone may run on as many nodes as it has instances. The same rules apply
-/// to the promoted role.
+/// Checks S2 (fence-before-takeover): no resource is recovered from a lost node before that node is off. A start may
+/// begin only if no other powered node may still be running the resource. A node may be running it from the moment it
+/// begins a start until it stops the resource or finds it stopped. A clone may run on as many nodes as it has
+/// instances. The same rules apply to the promoted role.
 /// </summary>
 internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
 {
@@ -33,7 +33,8 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
     }
 
     /// <summary>
-    /// Checks the limit on promoted instances of a globally unique clone, which all its instances share.
+    /// Checks a promotion in a globally unique clone. Each instance of such a clone is a resource group of its own, and
+    /// the limit on promoted instances applies to all these sibling groups together.
     /// </summary>
     private string? FindTooManyPromotedInstances(Resource resource)
     {

@@ -7,11 +7,14 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal static class FenceTimes
 {
+    // In place of a request's time: the node has no unconfirmed fencing request.
+    private const long NoRequest = -1;
+
     public static IReadOnlyList<long> ListCompleted(ITruth truth) => Measure(truth).Times;
 
     /// <summary>
-    /// Returns the times plus an open outage for each unfinished fencing, whose target is neither confirmed off nor a
-    /// member again.
+    /// Returns the completed times, plus <c>OpenOutage.Duration</c> for each unfinished fencing. A fencing is
+    /// unfinished if its target is neither off nor back in a view with quorum.
     /// </summary>
     public static IReadOnlyList<long> ListIncludingUnfinished(ITruth truth)
     {
@@ -21,19 +24,20 @@ internal static class FenceTimes
         return [.. times, .. Enumerable.Repeat(OpenOutage.Duration, unfinished.Count)];
     }
 
-    /// <returns>The times, and for each node the time of its first unconfirmed request, or -1 if it has none.</returns>
+    /// <returns>The completed times, and for each node the time of its first unconfirmed request.</returns>
     private static (List<long> Times, long[] Asked) Measure(ITruth truth)
     {
         var times = new List<long>();
         var requestedAt = new long[truth.Nodes.IndexLimit];
-        Array.Fill(requestedAt, -1);
+        Array.Fill(requestedAt, NoRequest);
         foreach (var entry in truth.Fencing.Entries)
         {
             ref var firstRequestAt = ref requestedAt[entry.Target.Index];
             if (entry.Kind == FencingKind.Asked && firstRequestAt < 0) firstRequestAt = entry.Time;
-            if (entry.Kind != FencingKind.Answered || entry.Outcome != PowerOutcome.Off || firstRequestAt < 0) continue;
+            var isConfirmedOff = entry.Kind == FencingKind.Answered && entry.Outcome == PowerOutcome.Off;
+            if (!isConfirmedOff || firstRequestAt < 0) continue;
             times.Add((entry.Time - firstRequestAt) / TimeSpan.TicksPerMicrosecond);
-            firstRequestAt = -1;
+            firstRequestAt = NoRequest;
         }
 
         return (times, requestedAt);

@@ -30,7 +30,8 @@ internal static class FencingFeatures
     [
         new("no fencing", OneIn: 20, draft =>
         {
-            // Most resources could run twice without fencing, so stop all. Two features below run the ones that cannot.
+            // Without fencing most resources could run on two nodes at once, so stop all of them. The two features that
+            // use CreateUnfencedFeature start resources again, in setups where that cannot happen.
             draft.SetProperty("stop-all-resources", "true");
             draft.SetProperty("fencing-enabled", "false");
             draft.SetProperty("startup-fencing", "false");
@@ -52,7 +53,7 @@ internal static class FencingFeatures
             Fits = draft => !draft.IsPair,
             Excludes = ["a pair"],
         },
-        // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
+        // Not for a pair. Its fencing delay decides a race only if both nodes use the same kind of device.
         new("mixed kinds of fencing", OneIn: 4, MixDeviceKinds)
         {
             Fits = draft => !draft.IsPair,
@@ -163,7 +164,8 @@ internal static class FencingFeatures
             draft.SetOnEach("resources", "avoid", $"{{{others}}}");
             draft.Add("resources", "id: everywhere, agent: 'ocf:heartbeat:Dummy', monitor: 3s, clone: {}");
         }),
-        // A fenced node restarts, so only a node that was not fenced can rejoin with its clients' earlier requests.
+        // Covers a node that rejoins while its clients' earlier requests are still open. That needs a cluster without
+        // fencing, because a fenced node restarts and so loses its clients.
         new("elections without fencing", OneIn: 1, draft =>
         {
             draft.AddWorkload(
@@ -213,7 +215,8 @@ internal static class FencingFeatures
         if (layout == "by node")
         {
             var singledOutNode = draft.OneOf(draft.Nodes);
-            var (singledOutAgent, otherAgent) = draft.OneOf("one", "most") == "one" ? (first, second) : (second, first);
+            var usesFirstAgentForOneNode = draft.OneOf("one", "most") == "one";
+            var (singledOutAgent, otherAgent) = usesFirstAgentForOneNode ? (first, second) : (second, first);
             ReplaceDevices(
                 draft, $"id: first, agent: {singledOutAgent}, targets: [{singledOutNode}]",
                 $"id: second, agent: {otherAgent}, targets: "
@@ -235,8 +238,8 @@ internal static class FencingFeatures
         if (draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray() is not [.., var last] devices) return;
         // The timeout must fit the token, so it is longer if the token is long.
         var change = $"timeout: {(draft.GetSetting("timing", "token") == "5s" ? 80 : 40)}s";
-        // Not for a pair, whose fencing delays would not decide a race between two kinds of device.
-        // "dog" and "pill" are the ids that the features above give a watchdog and a poison pill.
+        // "dog" and "pill" are the ids that the features above give a watchdog and a poison pill. A pair gets no spare,
+        // because its fencing delay decides a race only if both nodes use the same kind of device.
         if (devices.Length == 1 && !draft.IsPair && last.TextOf("id") is "dog" or "pill")
         {
             draft.Add("fencing", "id: spare, agent: 'sim:power-switch'");
@@ -251,8 +254,11 @@ internal static class FencingFeatures
     /// Returns a device timeout that is long enough for the cluster's token, and for the longest token that a generated
     /// change can set.
     /// </summary>
-    private static string DeviceTimeout(ScenarioDraft draft) =>
-        $"{WatchdogTimes.LeastTokens * (draft.GetSetting("timing", "token") == "5s" ? 5 : 2)}s";
+    private static string DeviceTimeout(ScenarioDraft draft)
+    {
+        var longestTokenSeconds = draft.GetSetting("timing", "token") == "5s" ? 5 : 2;
+        return $"{WatchdogTimes.LeastTokens * longestTokenSeconds}s";
+    }
 
     /// <summary>Replaces all fence devices. In a pair one node gets a delay, which decides a fencing race.</summary>
     private static void ReplaceDevices(ScenarioDraft draft, params string[] devices)

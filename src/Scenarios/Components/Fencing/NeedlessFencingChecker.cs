@@ -15,9 +15,9 @@ namespace Ocf.Scenarios;
 /// each other.
 /// </para>
 /// <para>
-/// A requester may repeat an answered request once, and retry that repetition until it is answered too. The reason is
-/// that "the target is off" stops being proof when the requester learns that another member has seen a later
-/// incarnation of the target. Each further repetition needs a view that knows of a still later incarnation.
+/// A requester may repeat an answered request once, and retry that repetition until it is answered too. For example,
+/// n1 is told that n3 is off, and then learns that n2 has seen a later incarnation of n3. The answer no longer proves
+/// that n3 is off, so n1 asks again. Each further repetition needs a view that knows of a still later incarnation.
 /// </para>
 /// </remarks>
 internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
@@ -58,6 +58,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     {
         _causes.Update();
         var entries = truth.Fencing.Entries;
+        // Entries has only the most recent entries of the fencing log, while Count includes all that were ever added.
         var newEntryCount = (int)Math.Min(entries.Count, truth.Fencing.Count - _checkedEntryCount);
         _checkedEntryCount = truth.Fencing.Count;
         for (var i = entries.Count - newEntryCount; i < entries.Count; i++)
@@ -118,8 +119,10 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         if (ShouldHaveLostRace(entry, decidedAt))
             _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
 
-        // A node is "well" if it is healthy and has good links to a majority. It is "faultless" if it is healthy and
-        // has no faulty link to a running node. So it is faultless but not well if too few others run for a majority.
+        // Either of two conditions makes the fencing needless, if it had lasted long enough at the decision:
+        // - "well": the target was healthy, and had good links to a majority;
+        // - "faultless": the target was healthy, and had no faulty link to any running node.
+        // A node is faultless without being well if too few other nodes are running to form a majority.
         var wasWell = truth.HadLastedLongEnough(truth.WellSince(entry.Target), decidedAt);
         if (!wasWell)
         {
@@ -195,9 +198,9 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     {
         var requester = entry.By.Index;
         var target = entry.Target.Index;
-        // The fencing is mutual if the target has fenced the requester before. That counts only if the requester is
-        // still off from that fencing, and made its own request (ByLife) in the incarnation that was fenced. A slow
-        // device may also execute the request of an earlier incarnation now.
+        // The fencing is mutual if the target has fenced the requester before, and the requester is still off. ByLife
+        // is the requester's incarnation when it made this request. It must be the incarnation that was fenced, because
+        // a slow device may only now execute the request of an earlier incarnation.
         var incarnation = truth.LifeOf(entry.By);
         var isRequesterStillOff =
             _fencedIncarnations[requester] == incarnation && entry.ByLife == incarnation && !truth.HasPower(entry.By);

@@ -7,8 +7,8 @@ internal static class HostingFeatures
 {
     public static IReadOnlyList<Feature> All { get; } =
     [
-        // A full disk keeps the node from sending even a heartbeat. A power-off would not do, because the swarm undoes
-        // it.
+        // A full disk keeps the node from sending even a heartbeat. Powering the node off would not keep it away,
+        // because the swarm powers nodes on again.
         new("a node that never starts", OneIn: 10, draft =>
             draft.AddStep($"at: 0s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: full}}")),
         new("a late node", OneIn: 10, draft =>
@@ -19,7 +19,8 @@ internal static class HostingFeatures
         }),
         new("a restart of all nodes", OneIn: 5, draft => draft.AddStep(
             $"at: 8s..30s, {draft.OneOf("kill", "crash")}: {{node: all, down-for: 100ms..4s}}")),
-        // A kill completes immediately, so without a pause all nodes restart together and releases are never mixed.
+        // A kill step completes immediately. So without the pause ("after") all nodes restart together, and with it
+        // the old and the new release run side by side for a while.
         new("an upgrade", OneIn: 12, draft =>
             AddUpgrade(draft, draft.OneOf("", "after: 1s..4s, ") + "kill: {node: $node, down-for: 100ms..2s}")),
         new("a clean restart of all nodes", OneIn: 16, draft =>
@@ -30,7 +31,7 @@ internal static class HostingFeatures
         {
             Excludes = ["an upgrade", "a rolling restart"],
         },
-        // No peer can supply the state, so the node coordinates while it is still waiting for its own log.
+        // No peer can supply the replicated state, so the node becomes coordinator while it is still reading its log.
         new("a single node that restarts on a slow disk", OneIn: 3, draft =>
         {
             var node = draft.Nodes[0];
@@ -61,15 +62,15 @@ internal static class HostingFeatures
     ];
 
     /// <summary>
-    /// Returns a restart step with a join timeout, because faults may keep the node away until the run ends. L1 judges
-    /// whether it should be back.
+    /// Returns a restart step. The step waits only briefly for the node to rejoin, because faults may keep the node
+    /// away until the run ends. The liveness invariant L1 checks separately whether the node should be back.
     /// </summary>
     private static string FormatCleanRestart(string node) =>
         $"restart: {{node: {node}, down-for: 100ms..3s, join-timeout: 5s}}";
 
     private static void AddUpgrade(ScenarioDraft draft, string restart)
     {
-        // These are the protocol levels of the releases that support a rolling upgrade.
+        // The upgrade starts from a random release that supports rolling upgrades, given by its protocol level.
         draft.SetIfAbsent(
             "protocol-levels", $"{{from: {draft.OneOf("2", "3", "4", "5")}, to: {ProtocolLevel.Newest}}}");
         draft.AddStep($"at: 5s..15s, rolling: {{nodes: all, each: [{{upgrade: $node}}, {{{restart}}}]}}");

@@ -35,7 +35,8 @@ internal static class LocalFaultFeatures
         new("a node that cannot follow a change", OneIn: 16, draft =>
         {
             draft.AddStep($"at: 6s, for: 10s..30s, disk: {{node: {draft.OneOf(draft.Nodes)}, how: config-stall}}");
-            // Change a non-vital setting, or a vital one that moves no resource.
+            // Change a setting that the stalled node can do without (batch-limit), or one that all nodes must share
+            // (node-health-strategy). The latter is changed only where it was unset, so that no resource moves.
             var hasHealthStrategy =
                 (draft.Cluster.Find("properties") as YamlMapping)?.Find("node-health-strategy") is not null;
             var setting = hasHealthStrategy
@@ -58,8 +59,8 @@ internal static class LocalFaultFeatures
         {
             IsLate = true,
 
-            // Below protocol level 4 a node cannot learn from a peer that its agent unfences, so the file must specify
-            // 'cuts'.
+            // Without the meta-data, a node learns only from its peers that the agent needs unfencing, and below
+            // protocol level 4 it cannot. So skip runs that have both such an agent and an older protocol level.
             Fits = draft => draft.File.Find("protocol-levels") is null || !draft.Cluster.ItemsOf("fencing")
                 .Any(each => (each as YamlMapping)?.TextOf("agent") == SimulatedCluster.UnfencingAgent),
         },

@@ -9,13 +9,13 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// <para>
-/// A node with an empty disk starts counting again, so a view is identified by its id together with its founder's disk.
-/// A view contains each member in an incarnation that the members have agreed on, which invalidates what was known
-/// about earlier incarnations.
+/// A node with an empty disk starts counting views again, so a view id may recur. Each disk that a node has had gets a
+/// number, and a view is identified by its id together with the disk number of its founder, the node that formed it.
+/// A view must also list each member in an incarnation on which the members have agreed.
 /// </para>
 /// <para>
-/// The protocol level of a node's views never decreases, and every configured node that has shared quorum with the
-/// members supports it.
+/// The protocol level of a node's views must never decrease. That level must be supported by the view's members, and by
+/// every configured node that has been in a quorate view with them.
 /// </para>
 /// </remarks>
 internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
@@ -34,7 +34,7 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
     private readonly int[] _disks = new int[truth.Cluster.Nodes.Count];
     private readonly int[] _levels = new int[truth.Cluster.Nodes.Count];
 
-    // The level and members of the last quorate view whose members all had empty disks.
+    // The protocol level and members of the cluster's last founding: a quorate view whose members all had empty disks.
     private (int Level, NodeSet By) _lastFounding;
 
     public Aspect Judges => Aspect.Views;
@@ -65,7 +65,8 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
         }
         _disks[node.Index] = disk;
         var order = view.Id.CompareTo(lastViewId);
-        if (order < 0 || (order == 0 && _incarnations[node.Index] != incarnation))
+        var isReinstalledAfterRestart = order == 0 && _incarnations[node.Index] != incarnation;
+        if (order < 0 || isReinstalledAfterRestart)
             return $"{name} installs {view} after view {lastViewId}";
         lastViewId = view.Id;
         _incarnations[node.Index] = incarnation;
@@ -99,12 +100,17 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
             return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level} after "
                 + $"level {lastLevel}";
         lastLevel = view.Level;
-        if (view.Newcomers == view.Nodes && truth.Quorate(node)) _lastFounding = (view.Level, view.Nodes);
-        foreach (var other in truth.Exemptions.Quorums.Joined | view.Nodes)
-            if (view.LastLifeOf(other) > 0 && truth.NewestLevelOf(other) < view.Level
-                && !IsExemptFromLevel(other, view))
+        var isFounding = view.Newcomers == view.Nodes && truth.Quorate(node);
+        if (isFounding) _lastFounding = (view.Level, view.Nodes);
+        var nodesThatHaveSharedQuorum = truth.Exemptions.Quorums.Joined;
+        foreach (var other in nodesThatHaveSharedQuorum | view.Nodes)
+        {
+            var isKnownToMembers = view.LastLifeOf(other) > 0;
+            if (isKnownToMembers && truth.NewestLevelOf(other) < view.Level && !IsExemptFromLevel(other, view))
                 return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level}, which "
                     + $"{truth.Cluster.NameOf(other)} does not speak";
+        }
+
         return null;
     }
 

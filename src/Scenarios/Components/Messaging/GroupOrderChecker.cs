@@ -5,9 +5,10 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S5 by passing what is sent and delivered in each view to <c>GroupJudge</c>. That judge forgets finished
-/// views, so this checker itself verifies that no message is delivered again in a later view, or after a later message
-/// of the same sender.
+/// Checks S5, the ordered delivery of process group messages. It passes each item (a message or another group action)
+/// that is sent or delivered in a view to <c>GroupJudge</c>, which checks the delivery rules within that view.
+/// The judge forgets finished views, so this checker itself verifies that no message is delivered again in a later
+/// view, or after a later message of the same sender.
 /// </summary>
 internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
 {
@@ -63,6 +64,7 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
     /// <summary>Records a delivery, and returns a violation unless its number is its sender's highest yet.</summary>
     private string? CheckDelivery(string receiver, GroupItem item)
     {
+        // Only messages and replies are checked. Life, below, is the sender's incarnation.
         if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied)) return null;
         var key = (receiver, item.From.Node, item.From.Life);
         var last = _lastDelivered.GetValueOrDefault(key);
@@ -80,9 +82,9 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
         var name = NameOf(node, view.IncarnationOf(node));
         if (_names[node.Index] is { } last && last != name) _judge.Add(new GroupOverEntry(last));
         _names[node.Index] = name;
-        _judge.Add(new GroupViewEntry(
-            name, $"{view.Id.Packed}.{view.IncarnationOf(view.Id.Founder)}", NamesOf(view.Nodes, view),
-            NamesOf(begun.Together, view)));
+        // The founder's incarnation makes the name unique even if a view id recurs.
+        var viewName = $"{view.Id.Packed}.{view.IncarnationOf(view.Id.Founder)}";
+        _judge.Add(new GroupViewEntry(name, viewName, NamesOf(view.Nodes, view), NamesOf(begun.Together, view)));
     }
 
     private string[] NamesOf(NodeSet nodes, View view) =>

@@ -4,8 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S3 for process groups with dynamic voting: their primary partitions form a single sequence. Each primary has
-/// a unique number, and contains a majority of the previous primary's nodes.
+/// Checks S3 for process groups with dynamic voting. A primary is the set of nodes on which a group has quorum. A
+/// group's primaries must form a single sequence: each has a unique number, and contains a majority of the previous
+/// primary's nodes.
 /// </summary>
 internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
 {
@@ -38,6 +39,8 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
         }
 
         var primary = formed.Primary;
+        // Each node of a primary reports it once. The number is reused if it belongs to a different primary already,
+        // or if this node has reported it before.
         var key = (formed.Group, primary.Number, node);
         var isNumberReused =
             primaries.TryGetValue(primary.Number, out var existing) && (existing != primary || _formed.Contains(key));

@@ -5,13 +5,14 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L4: all members of a process group in one view have received the same quorum state, and it is the one that
-/// the group's rule gives. A difference is a violation only once it has lasted, while the members stayed on the same
-/// nodes and the view had no fault.
+/// Checks L4: all members of a process group in one view have received the same answer about the group's quorum, and it
+/// is the answer that the group's quorum rule gives. A wrong answer is a violation only once it has lasted, while the
+/// members stayed on the same nodes and the view had no fault.
 /// </summary>
 /// <remarks>
-/// A "difference" is a member whose last reported quorum state is not the expected one. A rule leaves the state "open"
-/// if the checker cannot tell which answer is right. "Yes" is then accepted, and "no" needs an exemption.
+/// A "difference" is a member whose last reported quorum state is not the expected one. Sometimes the checker cannot
+/// tell which state is right, for example after an interrupted attempt at dynamic voting. The state is then called
+/// "open": the checker accepts "has quorum", and accepts "has no quorum" only with an exemption.
 /// </remarks>
 internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
 {
@@ -46,9 +47,16 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
         foreach (var difference in _differences)
             if (IsViolation(difference))
                 return Describe(difference);
-        if (hasChanged && _members.Count + _differences.Count > 0) _differences = [.. FindDifferences()];
+        var hasAnythingToTrack = _members.Count > 0 || _differences.Count > 0;
+        if (hasChanged && hasAnythingToTrack) _differences = [.. FindDifferences()];
+
+        // A difference's clock runs only while its view has no fault, and starts again after each fault.
         foreach (var difference in _differences)
-            difference.FaultFreeSince = IsFaultFree(difference.View) ? difference.FaultFreeSince ?? truth.Now : null;
+        {
+            if (IsFaultFree(difference.View)) difference.FaultFreeSince ??= truth.Now;
+            else difference.FaultFreeSince = null;
+        }
+
         return null;
     }
 
@@ -94,8 +102,9 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
             var usesDynamicVoting = rules.Quorum == GroupQuorumRule.LastView;
             IsExercised |= expected is not null || usesDynamicVoting;
 
-            // If the state is open, expect "yes", so that a "no" becomes a difference, which needs an exemption. Null
-            // stays expected only if the group may have no rule at all, and no member has received a state.
+            // If the state is open, expect "has quorum", so that the opposite becomes a difference and needs an
+            // exemption. But the group may have no quorum rule at all. So if it does not use dynamic voting and no
+            // member has received a state, keep null, which expects that none is sent.
             var mustReceiveState = usesDynamicVoting || partition.Any(member => member.ReportedQuorum is not null);
             if (mustReceiveState) expected ??= true;
             if (partition.FirstOrDefault(member => member.ReportedQuorum != expected) is not { } mismatched) continue;
@@ -130,7 +139,8 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
     {
         var (token, consensus, join) = truth.Cluster.Timing;
         if (truth.Now - since <= TimeoutInJoinIntervals * join.Ticks) return false;
-        // A fault that has ended may also have broken a connection, in which case the view ends.
+        // After a recent fault, allow the longer of two delays: a link's backoff, or the time to form a new view,
+        // which is needed if the fault has broken a connection.
         var recovery = Math.Max(RecoveryInJoinIntervals * join.Ticks, 2 * token.Ticks + consensus.Ticks);
 
         // The last time, up to the start of the difference, at which some member had a fault.

@@ -41,8 +41,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
             var (node, raised) = truth.NewlyRaised[i];
             if (raised is GroupPrimaryTried tried) Record(tried);
             else if (raised is GroupPrimaryFormed formed) Record(node, formed);
-            else continue;
-            hasChanged = true;
+            hasChanged |= raised is GroupPrimaryTried or GroupPrimaryFormed;
         }
 
         return hasChanged;
@@ -55,6 +54,8 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     public bool? ExpectedQuorum(string group, NodeSet nodes)
     {
         if (MustFormPrimary(group, nodes)) return true;
+
+        // Nodes that include the whole last primary may still have its quorum. Any other set of nodes must not.
         var containsLastPrimary = _lastFormedByGroup.TryGetValue(group, out var last) && nodes.Contains(last.Nodes);
         return containsLastPrimary ? null : false;
     }
@@ -93,6 +94,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
             if (isNodeListUnchanged && !_newcomers.Contains(node) && DiskOf(node) == 0) intact += node;
             if (!_lastSeenByNode.TryGetValue((group, node), out var seen)) continue;
             if (seen.Disk == DiskOf(node)) remembering += node;
+            // Only a primary that the node has seen in its current incarnation counts as known.
             if (seen.Incarnation == truth.LifeOf(node)) highestKnownNumber = Math.Max(highestKnownNumber, seen.Number);
         }
 
@@ -115,8 +117,11 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     /// Returns whether <paramref name="subset"/> is a majority of <paramref name="voters"/>; the lowest node breaks a
     /// tie. This does not use Core's rule, because that rule is under test.
     /// </summary>
-    private static bool IsMajority(NodeSet subset, NodeSet voters) =>
-        2 * (subset & voters).Count + (subset.Contains(voters.Lowest) ? 1 : 0) > voters.Count;
+    private static bool IsMajority(NodeSet subset, NodeSet voters)
+    {
+        var tieBreaker = subset.Contains(voters.Lowest) ? 1 : 0;
+        return 2 * (subset & voters).Count + tieBreaker > voters.Count;
+    }
 
     /// <summary>Returns the number of the node's current disk, counted from zero; -1 if it has no view.</summary>
     private int DiskOf(NodeId node) =>

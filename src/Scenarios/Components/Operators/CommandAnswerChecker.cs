@@ -5,15 +5,19 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks L3: every operator command is answered exactly once, within its timeout, and is executed only once, however
-/// often it is repeated with the same key. No resource starts against a completed command. Clients receive the true
-/// membership, and either every change of the replicated state or a notice that they have missed some. If the daemon
-/// that received a command ends, so does the connection, which the client notices. While a daemon is not working, its
-/// time to answer is extended.
+/// Checks L3 (operators-answered): every operator command is answered exactly once and within its timeout, and is
+/// executed only once, however often it is repeated with the same key. This class itself looks for repeated executions,
+/// and for elections without a winner (<see cref="VacantEntryChecker"/>).
+/// <para>
+/// The rest of L3 is detected elsewhere, and arrives through <c>WrongAnswer</c>. No resource starts against a completed
+/// command. Clients receive the true membership, and either every change of the replicated state or a notice that they
+/// have missed some. If the daemon that received a command ends, the client notices that its connection ends. While a
+/// daemon is not working, its time to answer is extended.
+/// </para>
 /// </summary>
 internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
 {
-    /// <summary>By command key: the last view in which the command was executed or confirmed.</summary>
+    /// <summary>By command key: the packed id of the last view that executed or confirmed the command.</summary>
     private readonly Dictionary<string, ulong> _lastViewByCommand = [];
 
     // The keys of the commands that were executed, but not yet reported as done.
@@ -47,7 +51,8 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
         RecordConfirmations(exact);
         for (var i = 0; i < exact.NewlyRaised.Count; i++)
         {
-            // OrderTaken reports that a coordinator executes a command. Once is the command's key.
+            // OrderTaken reports that a coordinator executes a command. Once is the command's key, and Epoch the packed
+            // id of the coordinator's view.
             if (exact.NewlyRaised[i].Raised is not OrderTaken execution) continue;
             var isFromEarlierView = execution.Epoch < _lastViewByCommand.GetValueOrDefault(execution.Once);
             if (exact.OrdersDone.Contains(execution.Once) && !MayRepeat(exact.NewlyRaised[i].Node, isFromEarlierView))
@@ -70,8 +75,9 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
     }
 
     /// <summary>
-    /// Records the view in which each command was confirmed. A view may adopt a command from a member's log and confirm
-    /// it without executing it. An intermediate view never had the key, and its coordinator counts as outdated.
+    /// Records the view in which each command was confirmed to its client. Suppose that view 5 executes a command, and
+    /// view 7 finds it in a member's log and confirms it. The coordinator of view 6 never had the key, and may still
+    /// execute the command. Recording view 7 makes that execution count as one from an earlier view.
     /// </summary>
     private void RecordConfirmations(IExactTruth exact)
     {

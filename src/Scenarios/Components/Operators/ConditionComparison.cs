@@ -46,12 +46,14 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         var snapshotResourceIds = snapshot.Status.Resources.Select(each => each.Id).ToList();
         foreach (var query in ListQueries())
         {
+            var isAboutResource = query.Resource >= 0;
             var snapshotIndex =
-                query.Resource < 0 ? -1 : snapshotResourceIds.IndexOf(truth.Cluster.Resources[query.Resource].Id);
+                isAboutResource ? snapshotResourceIds.IndexOf(truth.Cluster.Resources[query.Resource].Id) : -1;
             // The queried node's cluster file may lack the resource or the node that the query is about.
-            if (query.Resource >= 0 && snapshotIndex < 0) continue;
+            if (isAboutResource && snapshotIndex < 0) continue;
             if (query.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
             var actual = Evaluate(LiveFacts.All[query.Fact], query.BuildArguments(query.Resource));
+            // A fact that the node reports as unknown, without bounds, is never wrong.
             if (Evaluate(snapshotFacts[query.Fact], query.BuildArguments(snapshotIndex)) is not { } reported) continue;
             var hasChangedSinceRequest = !Equals(actual, truthAtRequest.GetValueOrDefault(query.Text));
             if (hasChangedSinceRequest) continue;
@@ -82,6 +84,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
     private bool IsExcused(FactQuery query, NodeId queriedNode, ClusterSnapshot snapshot)
     {
         var members = snapshot.Details.View is { } view ? view.Nodes | view.Remotes : NodeSet.Of(queriedNode);
+        // A fence device may still be working on a request that no node waits for any more.
         var hasAbandonedCall = fencing is { IsFenceDeviceBusy: true, IsFencingPending: false };
         var answer = new StatusAnswer(
             query.Name, query.Node, query.Resource, snapshot, truth.Nodes - members, hasAbandonedCall);
@@ -133,7 +136,10 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
     /// <param name="Resource">The resource's index in the ground truth; negative for none.</param>
     private sealed record FactQuery(int Fact, string Name, NodeId? Node, int Resource, string Text)
     {
-        /// <param name="resource">The index of the resource in the facts that are asked.</param>
+        /// <summary>Builds the arguments of the fact: its node and its resource, if it has them.</summary>
+        /// <param name="resource">
+        /// The resource's index, which differs between the ground truth and a snapshot; negative for none.
+        /// </param>
         public Argument[] BuildArguments(int resource) =>
         [
             .. Node is { } node ? [new(new ConstantNodes(NodeSet.Of(node)), Quantifier.Each)] : Array.Empty<Argument>(),

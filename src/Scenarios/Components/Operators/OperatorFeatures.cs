@@ -87,7 +87,8 @@ internal static class OperatorFeatures
     /// </summary>
     private static void RemoveNode(ScenarioDraft draft)
     {
-        // Skip the first member. Skip the second too if there are only two, and they are not configured as a pair.
+        // The draft lists the members first, then the remote nodes. The first member is not chosen here. If there are
+        // only two members and they are not configured as a pair, the second must stay too.
         var firstRemovable = draft.Members.Length == 2 && !draft.IsPair ? 2 : 1;
         var node = draft.OneOf(draft.Nodes.AsSpan(firstRemovable));
         if (draft.OneOf("by a file", "by commands", "by commands") == "by commands")

@@ -34,6 +34,7 @@ internal sealed class VacantEntryChecker(IExactTruth truth)
         }
     }
 
+    /// <summary>Describes a client that waits for an entry with a free place; null if there is none.</summary>
     public string? FindUnservedClient()
     {
         foreach (var (node, key) in _candidates.Values)
@@ -51,7 +52,12 @@ internal sealed class VacantEntryChecker(IExactTruth truth)
     private bool IsWaitingForVacantEntry(NodeId node, string key)
     {
         var holders = truth.Holders.GetValueOrDefault(key) ?? [];
-        return holders.Count < HolderKeys.GetMaxHolders(key)
-            && holders.Count(each => each.Node == node) < _candidates.Values.Count(each => each == (node, key));
+        var hasFreePlace = holders.Count < HolderKeys.GetMaxHolders(key);
+        if (!hasFreePlace) return false;
+
+        // The candidates include the holders, so a client on this node waits if the node has more candidates.
+        var holdersOnNode = holders.Count(each => each.Node == node);
+        var candidatesOnNode = _candidates.Values.Count(each => each == (node, key));
+        return candidatesOnNode > holdersOnNode;
     }
 }

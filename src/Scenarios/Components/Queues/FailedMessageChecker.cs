@@ -13,6 +13,8 @@ internal sealed class FailedMessageChecker
     private readonly Dictionary<ulong, ulong> _retryCountByNumber = [];
     private readonly Dictionary<ulong, ulong> _removalRevisionByNumber = [];
     private readonly HashSet<string> _unlimitedTexts = [];
+
+    // The messages that may have used up their attempts, and those that an operator has asked to remove.
     private readonly HashSet<ulong> _failedNumbers = [];
     private readonly HashSet<ulong> _mayBeRemoved = [];
 
@@ -50,10 +52,12 @@ internal sealed class FailedMessageChecker
     public string? Check(QueuedMessage message)
     {
         var (number, text, _, attempt, token) = message;
+        // A delivery's token is the revision that assigned it, so a higher token means "after the removal".
         if (token > _removalRevisionByNumber.GetValueOrDefault(number, ulong.MaxValue))
             return $"gets the removed message {number}";
         if (_unlimitedTexts.Contains(text)) return null;
-        // The limit of a plain put is not checked, because it holds only at protocol level 4.
+        // A message from PutInQueue has no recorded limit. Its default limit applies only at protocol level 4, so the
+        // message may fail at that limit but need not.
         var hasLimit = _attemptLimitByText.TryGetValue(text, out var limit);
         // Each retry by an operator grants the limit anew, so every multiple of the limit may be the last attempt.
         var mayBeLastAttempt = hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.AttemptsBeforeBackoff;
@@ -70,8 +74,8 @@ internal sealed class FailedMessageChecker
         {
             if (_unlimitedTexts.Contains(text))
             {
-                // A message without a limit is still due for delivery even if marked as failed, because it is still
-                // retried.
+                // A message without a limit is marked as failed once it has had AttemptsBeforeBackoff attempts, unless
+                // an operator has retried it. Despite the mark, the queue keeps delivering it.
                 var isWronglyMarked = hasFailed
                     ? attempts < QueuedEntry.AttemptsBeforeBackoff
                     : attempts > QueuedEntry.AttemptsBeforeBackoff && !_retryCountByNumber.ContainsKey(number);

@@ -46,17 +46,19 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
         if (client.OpenRequest is not TakeFromQueue) return null;
         var availableMessages =
             from message in _numberByText
-            where _queueByText[message.Key] == client.Queue && !_mayBeFinished.Contains(message.Value)
-            where _failureChecker.MustBeDelivered(message.Value)
-                && Clients.All(worker => worker.CurrentMessage?.Number != message.Value)
-            orderby message.Value
-            select $"message {message.Value} of '{client.Queue}'";
+            let number = message.Value
+            where _queueByText[message.Key] == client.Queue
+            where !_mayBeFinished.Contains(number) && _failureChecker.MustBeDelivered(number)
+            where Clients.All(worker => worker.CurrentMessage?.Number != number)
+            orderby number
+            select $"message {number} of '{client.Queue}'";
         return availableMessages.FirstOrDefault();
     }
 
     protected override string? CheckMessage(User client, Message exchanged)
     {
-        // A request opens a call, and an answer closes it. The answer to a put carries the message's number.
+        // The message is either a new request, which becomes the open one, or the answer to the open request. The
+        // answer to a put carries the number of the queued message.
         var openRequest = client.OpenRequest;
         client.OpenRequest = exchanged as ClientRequest;
         switch (exchanged)
@@ -112,6 +114,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
         }
     }
 
+    /// <summary>Records the number of the message with this text, and checks that it has had no other.</summary>
     private string? CheckMessageNumber(string text, ulong number) =>
         MatchesFirstSeen(_numberByText, text, number)
             ? null

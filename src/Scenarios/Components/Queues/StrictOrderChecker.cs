@@ -17,7 +17,7 @@ internal sealed class StrictOrderChecker
     }
 
     /// <summary>
-    /// Exempts a retried message from the check, because it lost its position when it was set aside, and the retry
+    /// Exempts a message that an operator retries. A failed message loses its position in the queue, and the retry
     /// gives it a new one.
     /// </summary>
     public void OnEditRequested(EditQueue edit)
@@ -40,7 +40,12 @@ internal sealed class StrictOrderChecker
     }
 
     /// <summary>Whether a message that was queued behind a strict message was delivered no later than it.</summary>
-    private bool Overtakes(QueuedMessage later, QueuedMessage earlier) =>
-        later.Number > earlier.Number && later.Priority >= earlier.Priority && later.Token <= earlier.Token
-        && _strictTexts.Contains(earlier.Text) && !_retried.Contains(earlier.Number);
+    private bool Overtakes(QueuedMessage later, QueuedMessage earlier)
+    {
+        // Priority 0 is the highest, so a message with a greater or equal value does not pass the earlier one.
+        var isQueuedBehind = later.Number > earlier.Number && later.Priority >= earlier.Priority;
+        var isDeliveredNoLater = later.Token <= earlier.Token;
+        if (!isQueuedBehind || !isDeliveredNoLater) return false;
+        return _strictTexts.Contains(earlier.Text) && !_retried.Contains(earlier.Number);
+    }
 }

@@ -27,6 +27,7 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
             IsExercised = true;
             foreach (var right in truth.Cluster.AllNodes)
             {
+                // Compare each two nodes only once.
                 if (right.Index <= left.Index || !truth.Quorate(right)) continue;
                 if (truth.ViewOf(right) is not { } rightView || leftView.Nodes.Overlaps(rightView.Nodes)) continue;
                 if (CheckDisjointViews(left, leftView, right, rightView) is { } splitBrain) return splitBrain;
@@ -63,19 +64,20 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
         exact.KnownOffOn(node).Contains(peer) && !exact.Fenced(node) && exact.HasStorage(node) && !exact.IsLetGo(node);
 
     /// <summary>
-    /// Returns whether the views are the two halves of a two-node cluster, by the cluster file with which the first
-    /// view counts its votes. That may be an earlier revision. If a pair has grown, and one of its nodes is quorate
-    /// alone beside a majority of the larger cluster, the two views are not halves of a pair.
+    /// Returns whether the views are the two halves of a two-node cluster. This is judged by the revision of the
+    /// cluster file with which <paramref name="view"/> counts its votes, which may be outdated. Suppose that a pair has
+    /// grown, and that one of its nodes is still quorate alone. A majority of the larger cluster is not its other half.
     /// </summary>
     private bool AreHalvesOfPair(View view, View other)
     {
         var cluster =
             truth.GetSimulatorTruthOrSkip("the votes by which each view counts")?.VotesOf(view) ?? truth.Cluster;
-        // The predictor of quorum exists only once the cluster has had zones or further quorum rules.
+        // ExpectedWinners predicts which nodes get quorum. It is null unless the cluster has had zones or quorum rules.
         var predictor = truth.Exemptions.Quorums.ExpectedWinners;
         var mayBePair = predictor?.MayBeTwoNode ?? (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode);
-        return mayBePair
-            && cluster.MemberNodes.Contains(other.Nodes - truth.RemoteNodes)
-            && ((view.Nodes | other.Nodes) - truth.RemoteNodes).Count == 2;
+        if (!mayBePair) return false;
+        var isOtherViewConfigured = cluster.MemberNodes.Contains(other.Nodes - truth.RemoteNodes);
+        var membersOfBothViews = (view.Nodes | other.Nodes) - truth.RemoteNodes;
+        return isOtherViewConfigured && membersOfBothViews.Count == 2;
     }
 }

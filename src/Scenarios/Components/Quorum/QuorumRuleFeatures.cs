@@ -94,6 +94,7 @@ internal static class QuorumRuleFeatures
     /// member with more than the default single vote.
     /// </summary>
     private static bool SuitsLastManStanding(ScenarioDraft draft) => draft.Members.Length > 2 && !HasZones(draft)
+        // The setting is empty for the default of one vote.
         && draft.Members.All(node => draft.GetNodeSetting(node, "votes") is "" or "0");
 
     /// <summary>Draws a <c>quorum</c> section for the rule, and keeps the draft's <c>wait-for-all</c>.</summary>
@@ -140,8 +141,8 @@ internal static class QuorumRuleFeatures
     }
 
     /// <summary>
-    /// Returns whether a fence device suits a two-node cluster, whose fence race needs the delay that
-    /// <see cref="FencingGenerator"/> gives to a pair.
+    /// Returns whether a fence device suits a two-node cluster. It must be reliable, and have the delay that decides a
+    /// fencing race: <see cref="FencingGenerator"/> gives node n2 of a pair a delay of 3 s.
     /// </summary>
     private static bool IsFitForPair(YamlMapping device) =>
         device.Find("fails") is null && (device.Find("delay") as YamlMapping)?.TextOf("n2") == "3s";
@@ -173,7 +174,8 @@ internal static class QuorumRuleFeatures
     }
 
     /// <summary>
-    /// Splits the cluster after it has settled from the swarm's faults, so that L1 knows which half must continue.
+    /// Splits the cluster after it has settled from the swarm's faults. Only then can the checker of L1 (converges)
+    /// predict which half must continue.
     /// </summary>
     private static void AddLastSplit(ScenarioDraft draft)
     {
@@ -186,8 +188,8 @@ internal static class QuorumRuleFeatures
     }
 
     /// <summary>
-    /// Wipes the witness and later powers off one half. The cluster must enrol the empty witness in time, even if one
-    /// of three disks is dead.
+    /// Wipes the witness and later powers off one half. The other half needs the witness's vote, so the cluster must
+    /// have enrolled the empty witness by then, even if one of three quorum disks is dead.
     /// </summary>
     private static void AddNewWitness(ScenarioDraft draft)
     {
@@ -216,7 +218,8 @@ internal static class QuorumRuleFeatures
     }
 
     /// <summary>
-    /// Reinstalls all nodes. The new cluster needs a witness that has voted for the previous cluster of the same name.
+    /// Reinstalls all nodes, and later powers off one half. The new cluster then needs the vote of a witness that still
+    /// remembers the previous cluster of the same name.
     /// </summary>
     private static void AddReinstallation(ScenarioDraft draft)
     {
@@ -226,8 +229,8 @@ internal static class QuorumRuleFeatures
     }
 
     /// <summary>
-    /// Starts a copy of a calm cluster, which claims the witness's vote for the first node. Then powers off that node's
-    /// half.
+    /// Starts a second, copied cluster once the original is calm. The copy asks the witness to vote for its first node.
+    /// Then powers off the half of the original that has the first node, so that the other half needs that vote.
     /// </summary>
     private static void AddClusterCopy(ScenarioDraft draft)
     {

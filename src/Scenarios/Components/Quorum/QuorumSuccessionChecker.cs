@@ -27,7 +27,8 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     // By node: its last quorate view that was checked.
     private readonly View?[] _lastViewByNode = new View?[truth.Cluster.Nodes.Count];
 
-    // True if the cluster had quorum below protocol level 4, or if its founders have no majority when counted by zones.
+    // Whether the cluster may have got quorum without counting its zones: it has run below protocol level 4, or its
+    // founders have no majority when counted by zones. Only ZonesNotStoredExemption needs this.
     private bool _wasFoundedWithoutZones;
 
     private QuorumHistory History => truth.Exemptions.Quorums;
@@ -66,7 +67,9 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
                 return $"{Describe(view)} has quorum, and no disk in it remembers {Describe(forgotten)}";
         }
 
-        if (InsertIfNew(view) is not { } index || exact is null) return null;
+        if (InsertIfNew(view) is not { } index) return null;
+        if (exact is null) return null;
+
         var isQuorumJustified = IsEntitledToQuorum(index, truth.Cluster, exact.Witness)
             || VotesInTransitionExemption.ExcusesQuorum(
                 exact, view, file => IsEntitledToQuorum(index, file, exact.Witness))
@@ -84,10 +87,12 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
         if (!History.HasQuorumRules) return false;
         var from = IndexOf(first);
         var to = IndexOf(second);
-        // A negative index means that one of the views is not in the history.
+        // A negative index means that one of the views is not in the history, which counts as a break in the chain.
         for (var i = Math.Min(from, to); i < Math.Max(from, to); i++)
             if (i < 0 || !_views[i].Nodes.Overlaps(_views[i + 1].Nodes))
                 return FoundedAnewExemption.Excuses(truth);
+
+        // If neither view is in the history, both indexes are -1 and the loop has not run.
         return from >= 0;
     }
 
@@ -115,8 +120,13 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     /// Returns whether the new view shows that a known view has been forgotten. View ids normally grow. If the new id
     /// is not higher, and a common member has a newer disk, the ids have restarted because the old disks were lost.
     /// </summary>
-    private bool IsForgotten(View known, View view) => known.Id.Packed >= view.Id.Packed
-        && !(known.Nodes & view.Nodes).Where(node => GetDiskNumber(known, node) < GetDiskNumber(view, node)).IsEmpty;
+    private bool IsForgotten(View known, View view)
+    {
+        if (known.Id.Packed < view.Id.Packed) return false;
+        var commonMembers = known.Nodes & view.Nodes;
+        var membersWithNewerDisk = commonMembers.Where(node => GetDiskNumber(known, node) < GetDiskNumber(view, node));
+        return !membersWithNewerDisk.IsEmpty;
+    }
 
     private bool IsForgettingExcused() => FoundedAnewExemption.Excuses(truth)
         || SurvivorGivenUpExemption.ExcusesForgottenView(truth) || ReplicatedStateLostExemption.Excuses(truth);
@@ -149,14 +159,16 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
         var voteMargin = VoteMajority.CompareToRest(view.Nodes, file);
         if (voteMargin > 0 || rules.TwoNode) return true;
 
-        // A plug-in may break a tie. With last-man-standing, its preference is added further below.
+        // A quorum plug-in may break a tie; its preference is zero if it does not. With last-man-standing, the
+        // preference is instead added to the margin at the end of this method.
         if (rules.LastManStanding is null)
         {
             var plugInMargin = VoteMajority.GetPlugInTiePreference(view.Nodes, file.MemberNodes, file);
             if (plugInMargin != 0) return plugInMargin > 0;
         }
 
-        // An earlier view may have handed its deciding vote (a witness's or the tie-breaker's) to members of this one.
+        // Before a planned leave, an earlier view may have handed its deciding vote (that of the witness or of the
+        // tie-breaker node) to members of this view.
         var wasHandedOver = History.ExpectedWinners?.Handovers.HoldsHandedOverVote(view, file) == true;
         if (rules.Witness is not null)
         {

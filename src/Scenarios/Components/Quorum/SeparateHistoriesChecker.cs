@@ -4,11 +4,12 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Checks S3 for two clusters with the same name: their stores must never share a quorate view, in which one log would
-/// replace the other. No exemption covers this, although one covers the founding of the second cluster.
+/// replace the other. An exemption allows the second cluster to be founded, but none allows the two to merge.
 /// </summary>
 internal sealed class SeparateHistoriesChecker(IServiceTruth truth)
 {
-    // By node: the cluster to which its store belongs, and since when its present daemon has known that.
+    // By node: the id of the cluster to which its store belongs (zero if unknown), its incarnation, and since when both
+    // have been unchanged.
     private readonly (ulong Cluster, int Incarnation, long Since)[] _stores =
         new (ulong, int, long)[truth.Cluster.Nodes.Count];
 
@@ -26,10 +27,15 @@ internal sealed class SeparateHistoriesChecker(IServiceTruth truth)
 
         foreach (var node in settledNodes)
         foreach (var other in settledNodes)
-            if (_stores[node.Index].Cluster != _stores[other.Index].Cluster && truth.ViewOf(node) is { } view
-                && view.Contains(other) && truth.ViewOf(other)?.Id == view.Id)
+        {
+            if (_stores[node.Index].Cluster == _stores[other.Index].Cluster) continue;
+            var shareView =
+                truth.ViewOf(node) is { } view && view.Contains(other) && truth.ViewOf(other)?.Id == view.Id;
+            if (shareView)
                 return $"{truth.Cluster.NameOf(node)} and {truth.Cluster.NameOf(other)} have quorum in one view, "
                     + "although their stores are of two clusters";
+        }
+
         return null;
     }
 

@@ -12,11 +12,12 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
 {
-    // By node: the incarnation in which it, or a member of its view, saw all others; 0 for none, or without a view.
+    // By node: the incarnation in which it has satisfied wait-for-all, because it or a member of its view has seen all
+    // other nodes. It is 0 if there is none, and is reset whenever the node has no view.
     private readonly int[] _seenAllInIncarnation = new int[truth.Cluster.Nodes.Count];
 
-    // By node: the same fact, but kept when the node crashes, and with the view since which it holds. The node may
-    // have passed the fact on to its peers before the crash, and they may still rely on it.
+    // By node: the last incarnation that satisfied wait-for-all, and the first view in which it did. Unlike the field
+    // above, this outlasts a crash, because the node's peers may have inherited wait-for-all from it before the crash.
     private readonly (ulong Incarnation, ViewId Since)[] _lastSeenAll = new (ulong, ViewId)[truth.Cluster.Nodes.Count];
 
     // The nodes that were fenced or have left, and have had no quorum since.
@@ -44,6 +45,7 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     {
         TrackWhoHasSeenAll();
         var hasWaitForAll = truth.Cluster.Quorum.Waits;
+        // A cluster that has had other quorum rules may have nodes that still run a file with wait-for-all.
         var mayNeedWaitForAll = hasWaitForAll || truth.Exemptions.Quorums.HasQuorumRules;
         if (mayNeedWaitForAll && FindWaitForAllViolation() is { } violation) return violation;
         if (_scopedStarts.Check() is { } start) return start;
@@ -65,8 +67,8 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
 
         foreach (var i in truth.ChangedResources)
         {
-            var startingNode = FindStartWithoutQuorum(truth.Resource(i));
-            var offender = startingNode ?? FindStartWithoutQuorum(truth.Promotion(i));
+            var startingNode = FindNodeStartingWithoutQuorum(truth.Resource(i));
+            var offender = startingNode ?? FindNodeStartingWithoutQuorum(truth.Promotion(i));
             if (offender is not { } node) continue;
             if (QuorumIgnoredExemption.Excuses(truth)) continue;
             var verb = startingNode is null ? "promotes" : "starts";
@@ -76,7 +78,7 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
         return null;
     }
 
-    private NodeId? FindStartWithoutQuorum(ResourceTruth resource)
+    private NodeId? FindNodeStartingWithoutQuorum(ResourceTruth resource)
     {
         foreach (var (node, _) in resource.Starting)
             if (!truth.Quorate(node)
@@ -147,8 +149,8 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>
-    /// Returns whether the view satisfies wait-for-all. A view that lacks only nodes known to be off may do so before
-    /// it has quorum, because a member with an empty disk has no vote.
+    /// Returns whether the view satisfies wait-for-all: all absent nodes have departed, or a member has satisfied it
+    /// already. The view need not have quorum yet, which it may lack because a member with an empty disk has no vote.
     /// </summary>
     private bool HasSeenAll(View view)
     {

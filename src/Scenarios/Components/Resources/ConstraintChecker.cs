@@ -68,8 +68,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     private static bool IsBegunByNodeItself(StartedAction begun) => begun.Order.At == 0;
 
     /// <summary>
-    /// Reports an action that a node began by itself without notifying the agent. The coordinator's notifications are
-    /// checked by <c>missed_news</c>.
+    /// Reports an action that a node began by itself without notifying the agent. Notifications that the coordinator
+    /// must send are not checked here, but through the scenario fact <c>missed_news</c>.
     /// </summary>
     private static string? FindMissingNotification(StartedAction begun) =>
         begun.IsUnannounced && IsBegunByNodeItself(begun) ? "its agent was not notified of that" : null;
@@ -141,19 +141,24 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         var isStopAfterDisable = begun.Action == AgentAction.Stop && truth.DisabledSince(group) < truth.Now;
         if (!isStopAfterDisable || IsBegunByNodeItself(begun) || promotedRole.StartedOn.Contains(begun.Node))
             return null;
+
+        // This is a replica that the coordinator stops after a disable. Look for a primary that is not demoted yet.
         var relatedGroups = RelatedGroups.Find(group, _newest);
         foreach (var node in promotedRole.ActiveOn - promotedRole.DemotedOnRecord)
         {
             if (StaleDecisionExemption.ExcusesOrder(truth, begun.Order)
                 || _unseenChange.ExcusesDisturbed(relatedGroups))
                 continue;
-            if (relatedGroups.Exists(each => IsExcused(begun, new(each.Members[0].Index), node))) continue;
+            var isAnyRelatedGroupExcused =
+                relatedGroups.Exists(each => IsExcused(begun, new InRole(each.Members[0].Index), node));
+            if (isAnyRelatedGroupExcused) continue;
             return $"its primary on {_newest.NameOf(node)} has yet to be demoted";
         }
 
         return null;
     }
 
+    /// <summary>Reports a resource on the same node that a negative colocation must keep apart from this one.</summary>
     private string? FindAntiColocationConflict(StartedAction begun, InRole subject)
     {
         foreach (var (dependent, primary, isTogether) in GetConstraintsInAllFiles(
@@ -178,6 +183,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         return isBanned ? "the file bans it from that node" : null;
     }
 
+    /// <summary>Reports a start for which the node lacks the capacity, according to every recent file.</summary>
     private string? FindCapacityShortage(StartedAction begun)
     {
         if (begun.Action == AgentAction.Promote || _newest.Resources[begun.Resource].Utilization.Count == 0)
@@ -212,7 +218,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     /// </summary>
     private bool IsExcused(StartedAction begun, InRole other, NodeId node) =>
         _unseenChange.ExcusesHiddenInstance(begun.Order, other.Resource, node)
-            || OutOfReachExemption.Excuses(truth, begun, node)
+        || OutOfReachExemption.Excuses(truth, begun, node)
         || _leftAlone.Excuses(begun, other, node, RecentFiles);
 
     /// <summary>

@@ -37,8 +37,9 @@ internal static class ConstraintFeatures
                 + $"monitor: 1s, "
                 + "clone: {promotable: true}");
 
-            // Move the role first, because the first node would keep it between two primaries with equal scores. The
-            // late variant exists because L5 accepts most demotions until the cluster has been at rest.
+            // First move the primary role to the last node. Of two primaries with equal scores the first node wins, so
+            // without the move the rightful primary would always keep its role. The late variant lets the cluster come
+            // to rest first, because until then the invariant L5 accepts most demotions.
             var (moveTime, promoteTime) = draft.OneOf("early", "late") == "early" ? ("2s", "3s..30s") : ("65s", "110s");
             draft.AddStep($"at: {moveTime}, for: 3s, move: {{resource: rogue, to: {draft.Nodes[^1]}}}");
             draft.AddStep($"at: {promoteTime}, by-hand: {{id: rogue, node: random, action: promote}}");
@@ -97,7 +98,8 @@ internal static class ConstraintFeatures
         var duration = draft.OneOf("3s", "2s..20s");
         draft.AddStep($"at: 3s, for: {duration}, {draft.OneOf("unmanage: handled", "maintenance: owner(handled)")}");
         draft.AddStep("at: 4s..5s, by-hand: {id: handled, node: random, action: move}");
-        // Stall the disk of the node that now runs it, so that it is the last to learn that it is managed again.
+        // The fixed duration ends at 6 s. Stall the disk of the resource's new node just before, so that this node is
+        // the last to learn that the resource is managed again.
         if (duration == "3s") draft.AddStep("at: 5900ms, for: 1s, disk: {node: owner(handled), how: stall}");
     }
 

@@ -56,7 +56,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         if (truth.Cluster.Properties.MaintenanceMode) return true;
         var nodes = truth.InMaintenance;
         return !nodes.IsEmpty
-            && truth.Cluster.Groups.Any(group => FindInstanceThatShouldStop(group, nodes, nodes.Lowest) is not null);
+            && truth.Cluster.Groups.Any(group => FindUnwantedMember(group, nodes, nodes.Lowest) is not null);
     }
 
     /// <summary>Decides which nodes must work together, and returns the first condition that they miss.</summary>
@@ -65,18 +65,22 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         if (!_core.IsQuorumPossible()) return null;
         var core = _core.Find();
         if (!core.IsEmpty && _core.TryFindDegraded(core, out var degraded))
-            return FindUnmetCondition(core, degraded, groups);
+            return FindUnmetConditionOfCore(core, degraded, groups);
 
         // There is no clear core, so several views could be right. Judge the one that the cluster has chosen.
         var actualMembers = truth.Members();
-        var missing = actualMembers.Where(truth.Quorate).IsEmpty
-            ? "the nodes have not come together in one view with quorum"
-            : FindUnmetCondition(actualMembers | truth.RemoteNodes.Where(truth.Quorate), NodeSet.Empty, groups);
+        var missing = "the nodes have not come together in one view with quorum";
+        if (!actualMembers.Where(truth.Quorate).IsEmpty)
+        {
+            var actualCore = actualMembers | truth.RemoteNodes.Where(truth.Quorate);
+            missing = FindUnmetConditionOfCore(actualCore, NodeSet.Empty, groups);
+        }
+
         return missing is null || UnclearCoreExemption.Excuses(truth, _core) ? null : missing;
     }
 
     /// <summary>Checks, in this order, that the core has one view, has quorum, and runs the right resources.</summary>
-    private string? FindUnmetCondition(NodeSet core, NodeSet degraded, IEnumerable<ResourceGroup> groups)
+    private string? FindUnmetConditionOfCore(NodeSet core, NodeSet degraded, IEnumerable<ResourceGroup> groups)
     {
         var members = core - truth.RemoteNodes;
         if (!truth.HaveOneView(members, degraded | truth.RemoteNodes))
@@ -118,7 +122,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
 
     /// <summary>
     /// Reports a group whose plan never finishes. A plan may be stuck or loop while everything runs, so that a
-    /// requested move never happens (two-rivals-that-migrate-swap-their-nodes).
+    /// requested move never happens (scenario <c>two-rivals-that-migrate-swap-their-nodes</c>).
     /// </summary>
     private string? FindUnfinishedPlan(ResourceGroup group, NodeSet members, RecoveryExemptions exemptions)
     {
@@ -130,12 +134,15 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         return null;
     }
 
+    /// <summary>
+    /// Reports an instance in the core that should have stopped, because of its own configuration or of a constraint.
+    /// </summary>
     private string? FindInstanceThatShouldStop(ResourceGroup group, NodeSet core, RecoveryExemptions exemptions)
     {
         var nodes = core - truth.InMaintenance;
         var outdated = exemptions.CheckWithExemptions(
             nodes, exemptions.ForStop(group, nodes),
-            nodesToCheck => FindInstanceThatShouldStop(group, nodesToCheck, core.Lowest));
+            nodesToCheck => FindUnwantedMember(group, nodesToCheck, core.Lowest));
         if (outdated is not null) return outdated;
         var exact = truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group));
         if (exact is null) return null;
@@ -149,7 +156,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     /// contradicts its target role or quorum scope.
     /// </summary>
     /// <param name="viewer">The node whose view counts for a <c>quorum-scope</c>.</param>
-    private string? FindInstanceThatShouldStop(ResourceGroup group, NodeSet nodesToCheck, NodeId viewer)
+    private string? FindUnwantedMember(ResourceGroup group, NodeSet nodesToCheck, NodeId viewer)
     {
         return group.Members.Select(CheckMember).FirstOrDefault(found => found is not null);
 
@@ -175,6 +182,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         }
     }
 
+    /// <summary>Checks, in this order, that the group runs, is promoted, and replicates if it is a database.</summary>
     private string? FindGroupThatShouldRun(ResourceGroup group, RunnableNodes runnable, RecoveryExemptions exemptions)
     {
         var nodes = runnable.FindForGroup(group);
@@ -195,7 +203,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
 
     /// <summary>
     /// Checks a database that has a primary: each other copy must stream from it, and commits must be acknowledged
-    /// unless they have to wait for a standby. A procedure must end once the copies that it needs are running.
+    /// unless they have to wait for a standby. A procedure, such as a restore or an upgrade, must end once the copies
+    /// that it needs are running.
     /// </summary>
     private string? FindReplicationProblem(Resource resource, NodeSet nodes)
     {

@@ -4,9 +4,9 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks S1: a resource is never active, or promoted, on more nodes than allowed, whatever the nodes believe. The
-/// limit is one node, except for a clone. Nor may a node have more instances of a globally unique clone than allowed,
-/// in any role.
+/// Checks S1 (no-split-brain): a resource is never active, or promoted, on more nodes than allowed, whatever the nodes
+/// believe. The limit is one node, except for a clone. A globally unique clone has numbered instances, of which several
+/// may share a node, so its limits for each node are checked too.
 /// </summary>
 internal sealed class ExclusivityChecker(ITruth truth) : IChecker
 {

@@ -29,14 +29,21 @@ internal static class MisplacedGroupFinder
         var constraints = PlacementRequirements.ForCluster(truth.Cluster);
         if (NodeLocationRules.Forbids(cluster, group, node)) return "from which the file bans it";
         foreach (var (dependent, primary, isTogether) in constraints.ColocationsByResource[resource])
-            if (dependent.Resource == resource && IsPresentOnNode(dependent) && IsPresentOnNode(primary) != isTogether)
+        {
+            // A colocation binds only its dependent, and only while that runs here in the colocation's role.
+            if (dependent.Resource != resource || !IsPresentOnNode(dependent)) continue;
+            if (IsPresentOnNode(primary) != isTogether)
                 return $"{(isTogether ? "apart from" : "beside its rival")} {primary.Describe(cluster)}";
+        }
+
+        // "Then" is ordered after "First". Only a symmetrical order demands that Then stops when First stops.
         foreach (var dependency in constraints.PrerequisitesByResource[resource])
             if (dependency.IsSymmetrical && IsPresentOnNode(dependency.Then)
                 && dependency.First.GetTruth(truth).PresentOn.IsEmpty)
                 return $"without {dependency.First.Describe(cluster)}";
         return null;
 
+        // An instance counts as demoted once its agent has recorded the demotion.
         bool IsPresentOnNode(InRole each) =>
             (each.GetTruth(truth).PresentOn - each.GetTruth(truth).DemotedOnRecord).Contains(node);
     }

@@ -23,7 +23,8 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     // By node: the last of its incarnations in which it had quorum; zero if there is none.
     private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
 
-    // By node: the last of its disks with which it had quorum. The vote of a newer disk does not count yet.
+    // By node: the number of the last disk with which it had quorum. After a disk is replaced, the node's vote does not
+    // count until it has been in a quorate view again.
     private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
 
     private readonly QuorumLossExemptions _quorumLossExemptions = new(truth);
@@ -36,8 +37,8 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
 
     private readonly RoundTripDetector _roundTrips = new(truth.Exemptions.Settling);
 
-    // How often WeighedPlacementExemption has been granted. Check compares it before and after MayStop, to learn
-    // whether a stop needed that exemption.
+    // How often WeighedPlacementExemption has been granted. CheckResource compares it before and after MayStop, to
+    // learn whether a stop needed that exemption.
     private int _weighedExemptionCount;
 
     public string? Check()
@@ -64,7 +65,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         _quorumLossInDoubt.SetActive(inDoubt);
         _roundTrips.RecordChange(causes.ChangedAt);
         for (var i = 0; i < truth.ResourceCount; i++)
-            if (Check(truth.Cluster.Resources[i]) is { } violation) return violation;
+            if (CheckResource(truth.Cluster.Resources[i]) is { } violation) return violation;
         return null;
     }
 
@@ -84,7 +85,8 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         return causes.Nodes.FindRemainingMembers(node) is { } staying && MayLoseQuorum(node, staying);
     }
 
-    private string? Check(Resource resource)
+    /// <summary>Checks that each stop of the resource has a cause, and that no start undoes an excused move.</summary>
+    private string? CheckResource(Resource resource)
     {
         var resourceTruth = truth.Resource(resource.Index);
         foreach (var node in resourceTruth.Stopping - _mayStopAll.Nodes)
@@ -135,7 +137,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
 
     /// <summary>
     /// Returns whether the group should run but has long been stopped. After a change, a resource that it depends on
-    /// may then move to a node where both can run (a-disk-moves-so-that-its-waiting-user-can-run).
+    /// may then move to a node where both can run (scenario <c>a-disk-moves-so-that-its-waiting-user-can-run</c>).
     /// </summary>
     private bool IsLongStopped(ResourceGroup group)
     {
@@ -174,6 +176,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     private bool UpdateAndCheckQuorumLoss(NodeId node)
     {
         ref var unquorateSince = ref _unquorateSince[node.Index];
+        // The comparison is false while unquorateSince is null.
         var hasGraceExpired = truth.Now - unquorateSince > truth.Cluster.Timing.Patience.Ticks;
         if (truth.Quorate(node))
         {
@@ -182,7 +185,10 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         }
         else if (_quorateIncarnation[node.Index] > 0) unquorateSince ??= truth.Now;
         if (hasGraceExpired) return true;
-        return unquorateSince is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node));
+        if (unquorateSince is null) return false;
+
+        // Within the grace period, a member without a view may merely be restarting.
+        return truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node);
     }
 
     /// <summary>
@@ -205,8 +211,9 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     }
 
     /// <summary>
-    /// Returns whether the node's fencing is in progress or recent. The request was judged when it was made, and keeps
-    /// the node out even if it has recovered (a-healed-node-may-lose-its-quorum-while-it-is-being-fenced).
+    /// Returns whether the node's fencing is in progress or recent. Another checker has judged whether the request was
+    /// needed. The request keeps the node out of the view even if the node has recovered meanwhile
+    /// (scenario <c>a-healed-node-may-lose-its-quorum-while-it-is-being-fenced</c>).
     /// </summary>
     private bool IsBeingFenced(NodeId node)
     {

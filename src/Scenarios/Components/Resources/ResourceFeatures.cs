@@ -39,7 +39,7 @@ internal static class ResourceFeatures
             foreach (var second in (int[])[5, 10, 15, 20])
                 draft.AddStep($"at: {second}s, fail-resource: {{id: unit, how: die}}");
         }),
-        Feature.ForProperty("agent-environment", 20, "{TZ: UTC}"),
+        Feature.ForProperty("agent-environment", oneIn: 20, "{TZ: UTC}"),
         new("on-fail", OneIn: 12, AddOnFail),
         new("rare resource options", OneIn: 20, AddRareOptions),
         new("a node without the software", OneIn: 20, draft =>
@@ -123,7 +123,8 @@ internal static class ResourceFeatures
     }
 
     /// <summary>
-    /// Lets one copy continue alone, makes it absent when the others return, and forces the promotion of one of those.
+    /// Forces the promotion of a copy that may lack writes. All members but the first go on standby, so that the first
+    /// copy continues alone. It is on standby itself when the others return, and then the last member is promoted.
     /// </summary>
     private static void AddForcedPromotion(ScenarioDraft draft)
     {

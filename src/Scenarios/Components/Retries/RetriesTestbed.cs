@@ -23,7 +23,7 @@ internal static class RetriesTestbed
 
     public static TestbedSlice Slice { get; } = new("retries")
     {
-        Features = [Feature.ForProperty("client-sessions", 3, "1", "2", "4")],
+        Features = [Feature.ForProperty("client-sessions", oneIn: 3, "1", "2", "4")],
         Promises = [AtMostOnce],
         Observes = [typeof(ProgramTalked)],
         Workloads = [RetriedChanges],

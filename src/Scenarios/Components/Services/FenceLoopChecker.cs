@@ -5,14 +5,15 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Checks L6: without a new fault, fencing cuts a node's power or storage at most twice. The second time allows for a
-/// request that was in progress when the node came back. A fault of another machine allows one more, because it may
-/// make a coordinator forget what it has fenced. An agent failure on another node allows no more.
+/// request that was in progress when the node came back. Each fault of another machine allows one more fencing, because
+/// that fault may make a coordinator forget what it has fenced. An agent failure on another node allows none.
 /// </summary>
 internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
 {
     private const int MaxFencings = 2;
 
-    // By node, since its last fault: how often it was fenced, and how often no device confirmed that.
+    // By node: how often it was fenced since its last fault (All), how many of these fencings no device confirmed, and
+    // the time of that fault (Since).
     private readonly (int All, int Unconfirmed, long Since)[] _fencingCounts =
         new (int, int, long)[truth.Cluster.Nodes.Count];
 
@@ -32,6 +33,7 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     {
         AdjustCountsForNewFaults();
         var entries = truth.Fencing.Entries;
+        // Entries has only the most recent entries of the fencing log, while Count includes all that were ever added.
         var newEntryCount = (int)Math.Min(entries.Count, truth.Fencing.Count - _processedEntryCount);
         _processedEntryCount = truth.Fencing.Count;
         for (var i = entries.Count - newEntryCount; i < entries.Count; i++)
@@ -72,10 +74,13 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     private void TrackConfirmation(FencingEntry entry)
     {
         var node = entry.Target;
+        // A Told entry has the outcome that the fence device has reported to the requester.
         if (entry.Kind == FencingKind.Told && _cutOff.Contains(node))
-            _unconfirmed = entry.Outcome is PowerOutcome.Failed or PowerOutcome.Unknown
-                ? _unconfirmed + node
-                : _unconfirmed - node;
+        {
+            if (entry.Outcome is PowerOutcome.Failed or PowerOutcome.Unknown) _unconfirmed += node;
+            else _unconfirmed -= node;
+        }
+
         if (entry.Kind != FencingKind.Restored) return;
         if (_unconfirmed.Contains(node)) _fencingCounts[node.Index].Unconfirmed++;
         _cutOff -= node;
@@ -86,7 +91,11 @@ internal sealed class FenceLoopChecker(IServiceTruth truth) : IChecker
     /// Returns whether the entry shows that the target was really fenced, after its last fault. A watchdog reset is
     /// recorded as the node's answer about itself.
     /// </summary>
-    private bool ShowsEffectiveFencing(FencingEntry entry) => entry.Time > truth.LastFaultAffecting(entry.Target)
-        && (entry.Kind == FencingKind.Cut
-            || (entry.Kind == FencingKind.Answered && entry.By == entry.Target && !truth.HasPower(entry.Target)));
+    private bool ShowsEffectiveFencing(FencingEntry entry)
+    {
+        if (entry.Time <= truth.LastFaultAffecting(entry.Target)) return false;
+        if (entry.Kind == FencingKind.Cut) return true;
+        var isOwnAnswer = entry.Kind == FencingKind.Answered && entry.By == entry.Target;
+        return isOwnAnswer && !truth.HasPower(entry.Target);
+    }
 }
