@@ -18,8 +18,8 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
 
     // By resource, and then by monitor interval: the last outcome and exit code of each recurring monitor since the
     // resource last changed its state.
-    private readonly SortedDictionary<string, SortedDictionary<TimeSpan, (AgentOutcome, int)>> _lastMonitorResults =
-        new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, SortedDictionary<TimeSpan, (AgentOutcome Outcome, int ExitCode)>>
+        _lastMonitorResults = new(StringComparer.Ordinal);
 
     /// <summary>Passes a call on to the real agent runner, and remembers it until its reply arrives.</summary>
     public void Ask(int component, AgentCall call)
@@ -47,9 +47,9 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     public void OnReply(AgentReply reply)
     {
         if (!_runningCalls.Remove(reply.Id, out var runningCall)) return;
-        var shouldRecord = ShouldRecordResult(runningCall.Call, reply, runningCall.Expected);
-        if (!shouldRecord) return;
         var (call, startedAt, expectedExitCode) = runningCall;
+        var shouldRecord = ShouldRecordResult(call, reply, expectedExitCode);
+        if (!shouldRecord) return;
         var id = call.Definition.Id;
 
         // A probe is a monitor without an interval. It only finds out the state, so finding the resource running is no

@@ -18,6 +18,7 @@ internal sealed class LinkRecorder(ChangeHistory history)
         {
             { Condition: PeerCondition.Suspect } => Suspect,
             { Condition: not PeerCondition.Alive } or { IsOneWay: true } => Down,
+            // IsLossy is about the direction from the peer to this node, and IsLossyThere about the opposite one.
             _ => evidence.IsLossy || evidence.IsLossyThere ? Lossy : Up,
         };
         var linkDescription = $"the link from {history.SelfName} to {evidence.Node}";
@@ -39,9 +40,11 @@ internal sealed class LinkRecorder(ChangeHistory history)
             var networkState = Down;
             if (network.Condition != NetworkCondition.Down) networkState = network.Complaint is null ? Up : Lossy;
 
-            // The previous incarnation may have reported the network as down. An empty initial state differs from every
-            // real state, so the first state is then always recorded.
-            var initial = history.PreviousIncarnation != 0 && evidence.Condition == PeerCondition.Alive ? "" : Up;
+            // Normally a network is assumed to start as up, so that a healthy start records nothing. After a restart,
+            // however, the last record of the previous incarnation may say "down". The first state of a live peer's
+            // network is then always recorded: the empty string differs from every real state.
+            var mustRecordFirstState = history.PreviousIncarnation != 0 && evidence.Condition == PeerCondition.Alive;
+            var initial = mustRecordFirstState ? "" : Up;
             if (TryUpdateState($"{node.Index} {network.Network}", networkState, initial))
                 history.Add(new(
                     ChangeKind.LinkChanged, evidence.Node, network.Network, networkState,

@@ -4,16 +4,18 @@ using Ocf.Groups;
 namespace Ocf.Monitoring;
 
 /// <summary>
-/// Follows one topic: picks its new events, each once, from the entries that the replicated state applies or fetches,
-/// and records a gap if some were missed.
+/// Follows one topic, which is a numbered series of events in the replicated state. It picks the topic's new events
+/// from the entries that are written to this node's copy of that state, and records a gap if some events were missed.
 /// </summary>
 internal sealed class TopicFollower(string topic, ChangeHistory history)
 {
+    // The key of the topic's head entry. The key of an event is this key, a separator, and the event's number.
     private readonly string _topicKey = Topics.KeyOf(topic);
     private ulong _lastEventNumber;
 
     /// <summary>
-    /// Whether the state has caught up at least once. Until then, its events are older than this incarnation.
+    /// Whether this node's copy of the replicated state has caught up with the cluster at least once. Until then, the
+    /// events that arrive are older than this incarnation, so missing some of them is not recorded as a gap.
     /// </summary>
     public bool HasCaughtUp { get; set; }
 

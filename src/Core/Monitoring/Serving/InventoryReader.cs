@@ -26,15 +26,20 @@ internal sealed class InventoryReader(
             from kind in stack.Kinds
             where kind.RunsOnRemoteNodes || !stack.Context.IsRemote
             select new ComponentSummary(kind.Role, kind.Name, !isBuiltIn(kind));
-        var clones = cluster.Groups.Select(group => group.CloneOptions is { } options
-            ? new CloneTarget(group.Id, options.Max, group.StaysUnpromoted ? 0 : options.PromotedMax)
-            : null);
         var inventory = new Inventory(
-            recorder.History.Incarnation, recorder.StartedAt, [.. recorder.Views.Recent], LimitRows(ReadGroups(stack)),
-            LimitRows(lockspaces), LimitRows(recorder.ListInDoubtTransactions()), LimitRows(components),
+            recorder.History.Incarnation,
+            recorder.StartedAt,
+            [.. recorder.Views.Recent],
+            LimitRows(ReadGroups(stack)),
+            LimitRows(lockspaces),
+            LimitRows(recorder.ListInDoubtTransactions()),
+            LimitRows(components),
             LimitRows(recorder.Fencing.GetDeviceChecks(now)),
-            LimitRows(recorder.History.Counts), syncLatency(), cluster.Properties.FencingEnabled,
-            cluster.Properties.MaintenanceMode, [.. clones.OfType<CloneTarget>().Take(Inventory.MaxClones)]);
+            LimitRows(recorder.History.Counts),
+            syncLatency(),
+            cluster.Properties.FencingEnabled,
+            cluster.Properties.MaintenanceMode,
+            [.. ReadCloneTargets(cluster).Take(Inventory.MaxClones)]);
         var actions = recorder.Actions.Version == knownVersion ? [] : recorder.Actions.All;
         return
         [
@@ -45,13 +50,26 @@ internal sealed class InventoryReader(
         ];
     }
 
-    /// <summary>Returns the configured locations with a positive score, which <c>sign: 1</c> selects.</summary>
+    /// <summary>Returns how many instances each clone should run, and how many of them should be promoted.</summary>
+    private static IEnumerable<CloneTarget> ReadCloneTargets(ClusterConfiguration cluster)
+    {
+        foreach (var group in cluster.Groups)
+        {
+            if (group.CloneOptions is not { } options) continue;
+            yield return new CloneTarget(group.Id, options.Max, group.StaysUnpromoted ? 0 : options.PromotedMax);
+        }
+    }
+
+    /// <summary>Returns the preferences: the location constraints whose score is positive (<c>sign: 1</c>).</summary>
     private static IEnumerable<LocationSummary> ReadPreferences(ClusterConfiguration cluster) =>
         cluster.Groups.SelectMany(group => ConfiguredLocations.List(cluster, group, sign: 1))
             .Concat(ConfiguredLocations.List(cluster, sign: 1));
 
     private static T[] LimitRows<T>(IEnumerable<T> all) => [.. all.Take(Inventory.MaxRows)];
 
+    /// <summary>
+    /// Returns the process groups. At most <c>Inventory.MaxMembers</c> members are listed, over all groups together.
+    /// </summary>
     private static IEnumerable<GroupSummary> ReadGroups(Stack stack)
     {
         if (stack.Components.OfType<GroupMessaging>().FirstOrDefault()?.Table is not { } table) yield break;

@@ -4,11 +4,11 @@ using Ocf.Kernel;
 namespace Ocf.Monitoring;
 
 /// <summary>
-/// Serves this node's changes and inventory to monitors (paper 4.6). It never waits for a monitor: if a client does not
-/// read, its call is lost, and the client resumes from the history.
+/// Serves this node's history of changes, and its inventory, to monitoring clients (paper 4.6). It never waits for a
+/// client: if a client does not read, its call is dropped, and the client later resumes from the history.
 /// </summary>
 /// <remarks>
-/// This folder answers monitors. <c>MonitoringService</c> is the component for the role <c>IMonitoring</c>, and
+/// This folder answers those clients. <c>MonitoringService</c> is the component for the role <c>IMonitoring</c>, and
 /// <c>InventoryReader</c> collects the inventory from the other components.
 /// </remarks>
 internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : IMonitoring, IDescribed
@@ -16,9 +16,13 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
     private const int MaxWatchers = 64;
 
     private readonly List<Watcher> _watchers = [];
+
+    // Both are null until Attach is called. Until then, clients get empty answers.
     private ChangeRecorder? _recorder;
     private InventoryReader? _inventory;
     private bool _isTimerSet;
+
+    // Whether a ChangesRecorded event is already queued, so that a burst of changes posts only one.
     private bool _isWakeUpPosted;
 
     public int WatcherCount => _watchers.Count;
@@ -80,6 +84,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
                 break;
         }
 
+        // Keep the heartbeat timer running for as long as any client watches.
         if (_isTimerSet || _watchers.Count == 0) return;
         _isTimerSet = true;
         effects.After(WatchChanges.HeartbeatInterval, new WatchHeartbeatDue());
@@ -118,7 +123,10 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
             return;
         }
 
-        var after = request.Incarnation == history.Incarnation ? Math.Clamp(request.After, 0, history.LastSequence) : 0;
+        // Resume after the last change that the client has. If its position belongs to another incarnation of this
+        // node, start from the beginning of the history.
+        var isSameIncarnation = request.Incarnation == history.Incarnation;
+        var after = isSameIncarnation ? Math.Clamp(request.After, 0, history.LastSequence) : 0;
         var watcher = new Watcher(request) { LastSentSequence = after };
 
         // A client beyond the limit gets the history once, and then its call ends.

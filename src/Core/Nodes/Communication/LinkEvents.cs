@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// One message of an ordered stream. <paramref name="To"/> is the incarnation of the receiver that it is meant for:
-/// what was sent to a node before it crashed must not reach the one that booted after.
+/// One message of an ordered stream. <paramref name="To"/> is the incarnation of the receiver, so that a message which
+/// was sent before the receiver crashed is not delivered after the receiver has restarted.
 /// </summary>
 /// <param name="From">The incarnation of the sender.</param>
 /// <param name="Stream">

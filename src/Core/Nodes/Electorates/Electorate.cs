@@ -105,7 +105,8 @@ public sealed partial record Electorate(
     /// <param name="cluster">Supplies the plug-in. A node that lacks it wins no tie.</param>
     internal QuorumVerdict Decide(NodeSet nodes, ClusterConfiguration cluster)
     {
-        // An enrolled witness with the scope All decides whenever some voters are absent, even against a majority.
+        // A witness counts only once it is enrolled. With the scope All, it then decides whenever some voters are
+        // absent, even against a majority.
         var lacksSomeVoters = nodes.Overlaps(Voters) && !nodes.Contains(Voters);
         var isWitnessEnrolled = Identity != 0;
         if (Witness == WitnessScope.All && isWitnessEnrolled && lacksSomeVoters)
@@ -136,9 +137,9 @@ public sealed partial record Electorate(
             Address = Witness == WitnessScope.None ? "" : previous.Address,
         };
 
-        // After a handover, the cluster file may still yield a tie-breaker that has left. If the remaining members have
-        // exactly half of the votes, they would lose that tie, and so could never adopt the new electorate or any later
-        // change. In that case the handed-over tie-breaker is kept, provided that nothing else has changed.
+        // Suppose that n1 has handed the tie-breaker role over to n2 and left, but the cluster file still selects n1.
+        // If the remaining members have exactly half of the votes, they would lose the tie under the new electorate, so
+        // they could never adopt it, or any later change. So n2 stays the tie-breaker, if nothing else has changed.
         var withHandover = next with { TieBreaker = previous.TieBreaker, HandedOverIn = previous.HandedOverIn };
         var differsOnlyByHandover = previous.HandedOverIn != 0 && withHandover == previous;
         var isFileTieBreakerAbsent = !members.Contains(TieBreaker);
@@ -159,10 +160,10 @@ public sealed partial record Electorate(
     }
 
     /// <summary>
-    /// Returns the electorate with the deciding vote passed to the members that stay. If the witness decides every view
-    /// (the algorithm <c>lms</c>), they become the only voters. Otherwise one of them becomes the tie-breaker. Neither
-    /// changes which nodes must store a commit: a tie-breaker changes no majority, and under <c>lms</c> all members
-    /// store it, whoever votes.
+    /// Returns the electorate with the deciding vote passed to the members that stay. If the witness has the scope
+    /// <c>All</c> (the algorithm <c>lms</c>), those members become the only voters. Otherwise one of them becomes the
+    /// tie-breaker. In both cases the same nodes as before must store a commit: a tie-breaker does not affect what is
+    /// a majority, and under <c>lms</c> every member stores each commit, whether or not it votes.
     /// </summary>
     /// <returns>Null if there is no deciding vote, or if it would not give these members quorum.</returns>
     internal Electorate? TryHandOverTo(NodeSet remainingMembers, ClusterConfiguration cluster)

@@ -13,12 +13,13 @@ public sealed partial record ElectorateAttempt(ulong View, uint Number, Electora
 }
 
 /// <summary>
-/// The electorates under all of which a view must win to have quorum (dynamic voting). The first is established, which
-/// means that every member of its view has stored it. Any of the later attempts may be established too, without this
-/// node knowing.
+/// The electorates that may be in force (dynamic voting). A view has quorum only if it wins under every one of them.
+/// The first attempt in the list is established: every member of the view that made it has stored it. The later
+/// attempts are in doubt: any of them may have been established without this node knowing.
 /// </summary>
 /// <param name="Informed">
-/// The nodes known to have stored an electorate with rules. Any other may still count a plain majority by its file.
+/// The nodes that are known to have stored an electorate with rules beyond the majority, such as a tie-breaker. Any
+/// other node may still decide quorum by a plain majority of the votes in its own cluster file.
 /// </param>
 [Wire, Since(FeatureLevel.Electorates)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -38,22 +39,24 @@ public sealed partial record ElectorateHistory(
     public bool IsWellFormed() => Attempts.Count > 0;
 
     /// <summary>
-    /// Merges two histories: takes the later established electorate, and the attempts after it from the history with
-    /// the newest attempt. The view of that attempt had quorum, so it knew every earlier attempt that all members had
-    /// stored. Attempts that appear only in the other history were therefore never established.
+    /// Merges the histories of two nodes. The result starts with the later of the two established attempts. The
+    /// attempts after it come only from the history that has the newest attempt. That is safe because the view that
+    /// made the newest attempt had quorum, and so knew of every attempt established before. An attempt that appears
+    /// only in the other history was therefore never established.
     /// </summary>
     internal ElectorateHistory Merge(ElectorateHistory other)
     {
         var withLaterEstablished = Attempts[0].SortKey.CompareTo(other.Attempts[0].SortKey) >= 0 ? this : other;
         var withNewestAttempt = Attempts[^1].SortKey.CompareTo(other.Attempts[^1].SortKey) >= 0 ? this : other;
         var established = withLaterEstablished.Attempts[0];
-        return new([established, .. withNewestAttempt.Attempts
-            .Where(attempt => attempt.SortKey.CompareTo(established.SortKey) > 0)], withLaterEstablished.Informed);
+        var laterAttempts =
+            withNewestAttempt.Attempts.Where(attempt => attempt.SortKey.CompareTo(established.SortKey) > 0);
+        return new([established, .. laterAttempts], withLaterEstablished.Informed);
     }
 
     /// <summary>
-    /// Returns the electorate to attempt next. A full history accepts no new electorate until its newest is
-    /// established.
+    /// Returns the electorate to attempt next, which is normally <paramref name="target"/>. A full history has no room
+    /// for another electorate, so its newest one is attempted again until that is established.
     /// </summary>
     /// <returns>Null if the wanted electorate is already the only one in force.</returns>
     internal Electorate? ChooseNextAttempt(Electorate target)

@@ -16,9 +16,11 @@ public sealed partial record ElectorateReport(ElectorateHistory History, ulong K
 /// The combination of all members' reports, from which every member reaches the same quorum decision for the view.
 /// </summary>
 /// <param name="Target">The electorate that the view is to establish; absent while the members' files differ.</param>
-/// <param name="Configured">The nodes that could be members.</param>
-/// <param name="Known">The newest view in which a member has caught up, as one number.</param>
-/// <param name="Keepers">The members that have caught up at least once on their present disks.</param>
+/// <param name="Configured">The nodes that are configured as members, whether or not they are in the view.</param>
+/// <param name="Known">The newest view in which any member's log has caught up, as one number.</param>
+/// <param name="Keepers">
+/// The members whose logs have caught up at least once on their present disks (unrelated to PostgreSQL keepers).
+/// </param>
 /// <param name="Inherits">
 /// Whether the view directly follows a quorate view and has all its members, so that it needs no witness.
 /// </param>
@@ -28,7 +30,7 @@ public sealed partial record ViewElectorates(
     ElectorateHistory History, Electorate? Target, NodeSet Configured, ulong Known, NodeSet Keepers, bool Inherits)
 {
     /// <summary>Combines the reports of a view's members.</summary>
-    /// <param name="configuration">The configuration whose nodes and votes the members have promised.</param>
+    /// <param name="configuration">The configuration that the members have agreed to use for this view.</param>
     /// <param name="getReport">Returns a member's report; null if it neither has nor wants an electorate.</param>
     internal static ViewElectorates Combine(
         NodeSet members, ClusterConfiguration configuration, Func<NodeId, ElectorateReport?> getReport, bool inherits)
@@ -47,11 +49,14 @@ public sealed partial record ViewElectorates(
             if (!report.History.HasMajorityOnlyElectorate) informed += node;
         }
 
-        // An electorate without rules is a placeholder for the votes of the promised configuration.
-        history = new ElectorateHistory(
-            [.. history.Attempts
-                .Select(each => each.Electorate.IsMajorityOnly ? each with { Electorate = majorityOnly } : each)],
-            history.HasMajorityOnlyElectorate ? NodeSet.Empty : history.Informed | informed);
+        // A majority-only electorate is a placeholder, so replace it with the votes of this view's configuration.
+        var attempts = history.Attempts
+            .Select(each => each.Electorate.IsMajorityOnly ? each with { Electorate = majorityOnly } : each);
+
+        // Informed lists the nodes that are known to have stored quorum rules beyond the majority. It stays empty while
+        // a majority-only electorate may still be in force.
+        var allInformed = history.HasMajorityOnlyElectorate ? NodeSet.Empty : history.Informed | informed;
+        history = new ElectorateHistory([.. attempts], allInformed);
 
         // The view has a target only if all members want the same electorate.
         var wantedByMember = members.Select(node => getReport(node)?.Wanted ?? majorityOnly);
@@ -68,8 +73,8 @@ public sealed partial record ViewElectorates(
     /// </summary>
     internal ViewElectorates WithInitialZones(ulong view, NodeSet members, ClusterConfiguration configuration)
     {
-        // A history that holds only the attempt of view zero is the initial one.
-        if (this is not { History.Attempts: [{ View: 0 }], Target: { Zones.Count: > 0 } target }) return this;
+        var isInitialHistory = History.Attempts is [{ View: 0 }];
+        if (!isInitialHistory || Target is not { Zones.Count: > 0 } target) return this;
         if (target.Decide(members, configuration).Outcome != QuorumOutcome.Won) return this;
         return this with { History = History.WithAttempt(new ElectorateAttempt(view, Number: 0, target)) };
     }

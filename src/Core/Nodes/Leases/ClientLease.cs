@@ -33,6 +33,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     // By node index, including this node.
     private readonly Peer[] _peers = new Peer[NodeSet.Capacity];
+
+    // Knows the votes, and whether another partition could have quorum at the same time as this node's view.
+    // ExcludesRivals is true if none could. IsContested is true while the other half of a split two-node cluster may.
     private readonly Authority _authority = new(configuration);
 
     // The current view with its quorum, and the current contacts; each is null until it is first reported.
@@ -51,8 +54,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     // Whether the current configuration needs leases.
     private bool _isNeeded = IsNeededIn(configuration);
 
-    // Whether this node requests leases. It goes on after the configuration has stopped needing them, until a write
-    // quorum has applied that configuration too, and so waits for fencing instead of for the end of a lease.
+    // Whether this node requests leases. After a configuration change makes leases unnecessary, this stays true until a
+    // write quorum has applied the change too. Only then do the others wait for fencing, instead of for a lease to end.
     private bool _isInUse;
 
     // The members whose grants say that they wait for fencing before they reassign anything.
@@ -311,7 +314,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// </summary>
     private void RecordPromise(Instant now, NodeId to, TimeSpan length)
     {
-        var until = now + new TimeSpan(length.Ticks + length.Ticks / 4);
+        var margin = length.Ticks / 4;
+        var until = now + new TimeSpan(length.Ticks + margin);
 
         var hasLongerPromise = _peers[to.Index].PromisedUntil > until; // False without an earlier promise.
         if (!hasLongerPromise) _peers[to.Index].PromisedUntil = until;
@@ -334,6 +338,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             if (_peers[node.Index].GrantedUntil >= until)
                 grantors += node;
         if (!IsWriteQuorum(grantors, view)) return;
+
+        // A renewal proves that nothing was reassigned only if no other partition can have quorum at the same time.
         if (_authority.ExcludesRivals) _lastConfirmedView = view.Id;
         Renew(now, view.Id, until, effects);
     }
@@ -374,7 +380,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         // A view with an electorate brings its own rule.
         if (_authority.Quorum is { } quorum) return quorum.IsWriteQuorum(nodes);
 
-        // No grants are exchanged at such a level, so this node's own word must do.
+        // Below the protocol level of leases, no grants are exchanged, so this node's own grant or report suffices.
         if (IsBelowLeaseLevel(view)) return nodes.Contains(self);
 
         // The whole view suffices too, for one half of a two-node cluster, which has quorum without a majority.

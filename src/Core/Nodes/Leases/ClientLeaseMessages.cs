@@ -12,6 +12,7 @@ namespace Ocf.Nodes;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ClientLeaseWanted(ViewId View, long Until, TimeSpan Length, NodeSet Expired) : Message
 {
+    // The upper limit leaves room for the margin that a grantor adds to the length, so that the sum cannot overflow.
     internal override bool IsPlausible => Length > TimeSpan.Zero && Length.Ticks < long.MaxValue / 4;
 }
 

@@ -17,8 +17,8 @@ internal sealed class Tenure(ComponentContext context)
     // Knows which nodes outside the view are fenced, have left, or have no daemon any more.
     private readonly AbsentNodeTracker _standings = new();
 
-    // Whether this node's clients depend on a lease. The first report of a renewed or ended lease sets it, which in a
-    // cluster that starts with leases comes before the first view. It is cleared when fencing replaces leases.
+    // Whether this node's clients depend on a lease. ClientLeaseRenewed and ClientLeaseEnded set this flag, and
+    // ClientLeaseWaived clears it. A node that starts with leases sets it before its first view.
     private bool _needsLease;
 
     // This node's current lease; null while it has none.

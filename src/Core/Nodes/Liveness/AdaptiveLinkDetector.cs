@@ -14,8 +14,9 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class AdaptiveLinkDetector(TimingOptions timing) : ILinkDetector
 {
-    // The longest gap is tracked over the current and the previous period, whose lengths are given in multiples of the
-    // token timeout. During the first, shorter period the limit is at least the token timeout.
+    // Time is divided into periods, and only the gaps of the current and the previous period count as recent. The
+    // lengths of the periods are multiples of the token timeout. The first period is shorter, and has no previous one:
+    // a gap of one token is assumed instead, so the limit starts high until the link has been observed.
     private const int TokensInFirstPeriod = 20;
     private const int TokensInPeriod = 300;
 
@@ -23,8 +24,10 @@ internal sealed class AdaptiveLinkDetector(TimingOptions timing) : ILinkDetector
     private TimeSpan _previousLongestGap = timing.Token;
     private TimeSpan _timeLeftInPeriod = TokensInFirstPeriod * timing.Token;
 
+    /// <summary>How long the peer may be silent.</summary>
     public TimeSpan Limit { get; private set; } = timing.Token;
 
+    /// <summary>Records the time between two consecutive heartbeats, and updates <see cref="Limit"/>.</summary>
     public void Hear(TimeSpan gap)
     {
         Invariant.That(gap >= TimeSpan.Zero && _timeLeftInPeriod > TimeSpan.Zero);
@@ -32,6 +35,7 @@ internal sealed class AdaptiveLinkDetector(TimingOptions timing) : ILinkDetector
         _timeLeftInPeriod -= gap;
         if (_timeLeftInPeriod <= TimeSpan.Zero)
         {
+            // Start the next period. Even a perfect link has gaps of one heartbeat interval.
             _previousLongestGap = _longestGap;
             _longestGap = timing.Heartbeat;
             _timeLeftInPeriod = TokensInPeriod * timing.Token;

@@ -7,6 +7,11 @@ namespace Ocf.Nodes;
 /// <summary>
 /// An immutable snapshot of which nodes hear each other's heartbeats, as seen by one node, the owner (<c>Self</c>).
 /// </summary>
+/// <remarks>
+/// A heartbeat lists three sets of nodes. <c>Hears</c> are the peers whose heartbeats its sender receives.
+/// <c>Doubts</c> are the peers whose links to the sender are lossy, plus the sender itself if its disk is slow.
+/// <c>Narrow</c> are the peers whose links to the sender lose large packets.
+/// </remarks>
 /// <param name="Said">By node index: the last heartbeat of each node, that of the owner included.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
@@ -24,7 +29,6 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         {
             var slow = NodeSet.Empty;
             foreach (var node in Hears + Self)
-                // A heartbeat's Doubts include its own sender if that node's disk is slow.
                 if (Said[node.Index].Doubts.Contains(node))
                     slow += node;
             return slow;
@@ -43,8 +47,8 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     public ulong LifeOf(NodeId node) => node.Index < Said.Length ? Said[node.Index].Incarnation : 0;
 
     /// <summary>
-    /// Returns the nodes that the owner hears, plus those heard by any reachable one of the given nodes, according to
-    /// its last heartbeat.
+    /// Returns the nodes that are heard by the owner or by one of the given nodes. Only the given nodes that are
+    /// reachable count, because the last heartbeats of the others may be outdated.
     /// </summary>
     public NodeSet HeardBy(NodeSet nodes)
     {
@@ -74,10 +78,11 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     public NodeSet DeafTo(NodeSet nodes, NodeSet witnesses)
     {
         Invariant.That(witnesses.IndexLimit <= Said.Length);
+        var deafPeers = witnesses;
         foreach (var witness in witnesses)
             if (Said[witness.Index].Hears.Overlaps(nodes))
-                witnesses -= witness;
-        return witnesses;
+                deafPeers -= witness;
+        return deafPeers;
     }
 
     /// <summary>
@@ -93,8 +98,8 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     }
 
     /// <summary>
-    /// Returns the members whose links to a majority of the members lose large packets. Returns none if that applies to
-    /// half of the members or more.
+    /// Returns the members whose links to a majority of the members lose large packets. If that applies to half of the
+    /// members or more, the network is at fault rather than single nodes, so none is returned.
     /// </summary>
     public NodeSet NarrowAmong(NodeSet members)
     {
@@ -118,13 +123,18 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         return unknown;
     }
 
-    /// <summary>Returns the peers whose last heartbeat showed vital settings that differ from ours.</summary>
+    /// <summary>
+    /// Returns the peers that are not known to share this configuration's vital settings, which are the settings on
+    /// which all nodes must agree. A peer that has no entry in this snapshot counts as differing.
+    /// </summary>
     internal NodeSet FindDifferingPeers(NodeSet peers, ClusterConfiguration configuration)
     {
-        foreach (var peer in (peers - Self) & NodeSet.FirstNodes(Said.Length))
+        var otherPeers = peers - Self;
+        var differingPeers = otherPeers;
+        foreach (var peer in otherPeers & NodeSet.FirstNodes(Said.Length))
             if (SettingList.AgreeOnVital(Said[peer.Index].Configuration, SettingList.Of(configuration).Hash))
-                peers -= peer;
-        return peers - Self;
+                differingPeers -= peer;
+        return differingPeers;
     }
 
     /// <summary>Returns a copy of this snapshot restricted to the given nodes.</summary>

@@ -5,8 +5,8 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Announces that this node is leaving: repeats a goodbye message until no peer hears this node any more, for at most a
-/// token. It is repeated because a peer that missed the goodbye of a node without quorum would consider the node lost
-/// and have it fenced.
+/// token. The goodbye is repeated because, if this node has no quorum, it is the only notice that the peers get. A peer
+/// that missed it would consider this node lost, and have it fenced.
 /// </summary>
 internal sealed class DepartureAnnouncer(TimingOptions timing)
 {
@@ -17,14 +17,18 @@ internal sealed class DepartureAnnouncer(TimingOptions timing)
 
     public bool HasBegun { get; private set; }
 
-    /// <inheritdoc cref="PeersFenced"/>
+    /// <summary>
+    /// The peers that are fenced but may still be running. They get no goodbye, because they would treat it as
+    /// permission to continue alone.
+    /// </summary>
     public NodeSet Fenced { get; set; }
 
-    /// <inheritdoc cref="Departing.Detaches"/>
+    /// <summary>Whether this node detaches: its daemon stops, but its resources keep running.</summary>
     public bool Detaches { get; set; }
 
     public void ApplyTiming(TimingOptions next) => timing = next;
 
+    /// <summary>Sends the first goodbye to all other nodes, but waits only for those that are in contact.</summary>
     public void Begin(Instant now, NodeSet others, Connectivity connectivity, ulong incarnation, Effects effects)
     {
         var peers = connectivity.Reachable - connectivity.Self;
@@ -58,7 +62,8 @@ internal sealed class DepartureAnnouncer(TimingOptions timing)
 
     private void FinishIfDone(Instant now, Effects effects)
     {
-        if (_hasEnded || (!_unawarePeers.IsEmpty && now < _deadline)) return;
+        var isStillWaiting = !_unawarePeers.IsEmpty && now < _deadline;
+        if (_hasEnded || isStillWaiting) return;
         _hasEnded = true;
         effects.Raise(new GoodbyeSaid());
     }

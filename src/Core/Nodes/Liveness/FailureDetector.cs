@@ -52,7 +52,7 @@ internal sealed class FailureDetector(
     /// <summary>Whether this node's network interface has a carrier signal.</summary>
     public bool HasCarrier { get; set; } = true;
 
-    /// <inheritdoc cref="TimingOptions.UsesFastDetection"/>
+    /// <summary>Whether fast detection is on, so that a hint that a peer is gone shortens its timeout.</summary>
     public bool IsFast { get; set; } = timing.UsesFastDetection;
 
     /// <summary>
@@ -113,8 +113,9 @@ internal sealed class FailureDetector(
     {
         if (!Hears.Contains(from) || this[from].Incarnation != keepAlive.Incarnation) return;
 
-        // Keep-alives may extend the deadline by as much as the link detector has taken off the token, so a peer that
-        // still sends them gets the full token. They may always extend it by the minimum timeout.
+        // The link detector may have made the peer's timeout shorter than a token. Keep-alives may extend the deadline
+        // by that difference, so that a peer which still sends them gets the full token. Even if the difference is
+        // small, they may extend the deadline by the minimum timeout.
         var shortening = Pace.Token - GetBaseTimeout(from);
         var maxExtension = shortening > MinimumTimeout ? shortening : MinimumTimeout;
         this[from].RecordKeepAlive(now, maxExtension);
@@ -238,8 +239,8 @@ internal sealed class FailureDetector(
             this[peer].ForgetLosses();
 
             // AdvanceTransition may just have ended the transition. Only then do the links get new detectors.
-            this[peer].Detector =
-                !Pace.IsInTransition && this[peer].WasEverHeard ? createLinkDetector?.Invoke(peer) : null;
+            var needsNewDetector = !Pace.IsInTransition && this[peer].WasEverHeard;
+            this[peer].Detector = needsNewDetector ? createLinkDetector?.Invoke(peer) : null;
         }
     }
 

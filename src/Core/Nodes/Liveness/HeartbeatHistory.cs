@@ -11,6 +11,11 @@ internal struct HeartbeatHistory
     /// <summary>How many heartbeats the history covers.</summary>
     public const int WindowLength = 20;
 
+    private const int BitsPerCounter = 2;
+
+    /// <summary>The bits in use: a counter for each interval of the window, and one for the current interval.</summary>
+    private const int UsedBitCount = BitsPerCounter * (WindowLength + 1);
+
     /// <summary>The bit pattern in which every two-bit counter is one.</summary>
     private const ulong OneInEveryCounter = 0x5555555555555555;
 
@@ -18,15 +23,16 @@ internal struct HeartbeatHistory
     /// The low bit of each counter in the window. The lowest counter is left out, because its interval is still in
     /// progress.
     /// </summary>
-    private const ulong WindowLowBits = (OneInEveryCounter << 2) & ((1UL << (2 * (WindowLength + 1))) - 1);
+    private const ulong WindowLowBits = (OneInEveryCounter << BitsPerCounter) & ((1UL << UsedBitCount) - 1);
 
-    // Two bits for each heartbeat interval of this node, the newest lowest, count the peer's heartbeats that arrived in
-    // that interval. If both nodes send at nearly the same time, the count alternates between zero and two.
+    // A row of two-bit counters, one for each heartbeat interval of this node, with the current interval in the lowest
+    // bits. A counter holds the number of the peer's heartbeats that arrived in its interval. That is usually one, but
+    // if both nodes send at nearly the same time, a heartbeat can slip into the next interval, giving zero and two.
     private ulong _arrivalCounters;
     private ulong _newestRound;
 
     /// <summary>The history of a peer that has lost no heartbeat.</summary>
-    public static HeartbeatHistory AllReceived => new() { _arrivalCounters = OneInEveryCounter << 2 };
+    public static HeartbeatHistory AllReceived => new() { _arrivalCounters = OneInEveryCounter << BitsPerCounter };
 
     /// <summary>The history of a peer that has lost every heartbeat.</summary>
     public static HeartbeatHistory AllLost => default;
@@ -58,7 +64,7 @@ internal struct HeartbeatHistory
     }
 
     /// <summary>Starts the next interval. Called at each heartbeat of this node.</summary>
-    public void AdvanceInterval() => _arrivalCounters <<= 2;
+    public void AdvanceInterval() => _arrivalCounters <<= BitsPerCounter;
 
     public void ForgetLosses() => _arrivalCounters = AllReceived._arrivalCounters;
 
@@ -68,10 +74,13 @@ internal struct HeartbeatHistory
     /// </summary>
     public void ForgetSilence()
     {
-        // Shift the empty counters out, and fill the oldest intervals with one heartbeat each. Clearing the lowest bit
-        // of the shift rounds it down to whole counters.
-        var silentBits = Math.Min(BitOperations.TrailingZeroCount(_arrivalCounters) & ~1, 2 * (WindowLength + 1));
-        _arrivalCounters =
-            (_arrivalCounters >> silentBits) | (OneInEveryCounter << (2 * (WindowLength + 1) - silentBits));
+        // Clearing the lowest bit of the count rounds it down to whole counters.
+        var emptyCounterBits = BitOperations.TrailingZeroCount(_arrivalCounters) & ~1;
+        var silentBits = Math.Min(emptyCounterBits, UsedBitCount);
+
+        // Shift the empty counters out, and fill the oldest intervals with one heartbeat each.
+        var remainingCounters = _arrivalCounters >> silentBits;
+        var refilledCounters = OneInEveryCounter << (UsedBitCount - silentBits);
+        _arrivalCounters = remainingCounters | refilledCounters;
     }
 }

@@ -46,7 +46,7 @@ public sealed class HeartbeatLiveness(
     private NodeSet _others = members - self;
     private ulong _incarnation;
 
-    // What membership wants the heartbeats to announce.
+    // What membership wants the heartbeats to announce, such as the id and the protocol level of the current view.
     private BeaconSet _beacon = new(0, Level: 0, NodeSet.Empty, IsMajority: false);
 
     // The value of _beacon from which the current heartbeat was built. Null forces a new heartbeat to be built.
@@ -59,12 +59,12 @@ public sealed class HeartbeatLiveness(
     private ulong _heartbeatCount;
 
     /// <summary>
-    /// Whether both sides of a partition may fence. If so, a lost carrier does not shorten the timeout, because the
-    /// faulty node would then win the fencing race.
+    /// Whether this node may act without a majority, so that both sides of a partition may fence. If so, a lost carrier
+    /// does not shorten the timeout, because the faulty node would then win the fencing race.
     /// </summary>
     public bool MayActAlone { get; set; }
 
-    /// <inheritdoc cref="Heartbeat.Watchdog"/>
+    /// <summary>The value of <see cref="Heartbeat.Watchdog"/> that this node's heartbeats report.</summary>
     internal ulong Watchdog { get; init; }
 
     /// <summary>The peers that this node hears at present.</summary>
@@ -84,6 +84,7 @@ public sealed class HeartbeatLiveness(
 
     public IEnumerable<StatusValue> Status => Reports.GetStatusValues();
 
+    /// <summary>Describes the peers for the log and the status. It is created on first use.</summary>
     private PeerReporter Reports =>
         field ??= new(self, _others, _peers, _roundTrips, _disk, _sizeProbes, _lastHeartbeats, nameOf, networks ?? []);
 
@@ -280,7 +281,8 @@ public sealed class HeartbeatLiveness(
         // nodes that ours lacks.
         var hasSameConfiguration = heartbeat.Configuration == _compatibility.ConfigurationHash;
         var nodes = _others + self;
-        if (heartbeat.Incarnation == 0 || (hasSameConfiguration && !nodes.Contains(heartbeat.Hears))) return;
+        var hearsUnknownNodes = hasSameConfiguration && !nodes.Contains(heartbeat.Hears);
+        if (heartbeat.Incarnation == 0 || hearsUnknownNodes) return;
         heartbeat = heartbeat.RestrictTo(nodes);
         if (heartbeat.Incarnation > peer.Incarnation)
         {
@@ -289,7 +291,9 @@ public sealed class HeartbeatLiveness(
         }
 
         if (heartbeat.Echo is { } echo) _roundTrips.Receive(now, from, heartbeat.Round, echo);
-        if (peer.HasDeparted || !_peers.Receive(now, from, heartbeat)) return;
+        if (peer.HasDeparted) return;
+        var isFresh = _peers.Receive(now, from, heartbeat);
+        if (!isFresh) return;
         ApplyAcceptedHeartbeat(now, from, heartbeat, effects);
     }
 
@@ -318,7 +322,8 @@ public sealed class HeartbeatLiveness(
         // node's daemon has ended, its machine answers that the port is closed, which speeds up the detection.
         effects.Send(noLongerHeard, _lastHeartbeats[self.Index]);
 
-        // An ignored peer is reported as returning once, and then stays in that state.
+        // While this node is on probation, it ignores new contacts. An ignored peer is reported as returning once, and
+        // then stays in that state.
         var isIgnored = _ignored?.AppliesTo(from, heartbeat) == true;
         var isReportedAndIgnored = isIgnored && _peers.Returning.Contains(from);
         if (!Hears.Contains(from) && !isReportedAndIgnored) OnPeerReturning(now, from, isIgnored, effects);

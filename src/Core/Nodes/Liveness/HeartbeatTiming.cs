@@ -37,8 +37,10 @@ internal sealed class HeartbeatTiming(TimingOptions timing)
         _target = next;
         _switchAt = appliedEverywhereAt;
 
-        // The last node may apply the change only at the time when this node switches, and then waits equally long.
-        _transitionEndsAt = appliedEverywhereAt + (appliedEverywhereAt - now);
+        // The last node may apply the change as late as appliedEverywhereAt. That node then waits as long as this one
+        // does before it switches, and the transition lasts until it has.
+        var switchDelay = appliedEverywhereAt - now;
+        _transitionEndsAt = appliedEverywhereAt + switchDelay;
         IsInTransition = true;
         if (next.Token > Token) Token = next.Token;
         if (next.Heartbeat < Heartbeat) Heartbeat = next.Heartbeat;

@@ -71,6 +71,7 @@ internal sealed class HistoryFilter
     /// <summary>What this node's heartbeats report about its own history.</summary>
     public HistoryReport OwnReport { get; private set; } = new(Cluster: 0, IsOriginal: false, ServiceState.Idle);
 
+    /// <summary>Initializes the filter from what this node's store held at startup.</summary>
     public void Restore(Started started)
     {
         Generation = started.Generation;
@@ -118,6 +119,9 @@ internal sealed class HistoryFilter
         // A node that predates cluster identities sends none in its heartbeats, so it must reject the peer explicitly.
         var isRefused = _predatesIdentities && peerHeartbeat.History is { IsOriginal: true };
         if (isRefused) effects.Send(from, new HistoryDiffers(ownHeartbeat.Incarnation));
+
+        // The relation says what the peer's history is to this node's: the same, an ancestor (before a recovery or
+        // restore), a descendant (after one), a sibling (another recovery or restore), or foreign (another cluster).
         var hasRefusedThisNode = peer.ForeignIncarnation == peerHeartbeat.Incarnation;
         var ownLineage = new Lineage(OwnReport.Cluster, Generation, ownHeartbeat.Level);
         peer.Relation = isRefused || hasRefusedThisNode
@@ -169,8 +173,8 @@ internal sealed class HistoryFilter
             else if (peer.State == ServiceState.Contending) contending += node;
         }
 
-        // This node may return once a peer serves its own history, or once no rival serves and every configured node
-        // for which it stood down has been heard to be no rival any more.
+        // A node that has stood down may take part again in two cases. Either a peer serves this node's history. Or no
+        // rival serves, and each node for which it stood down is heard to be no rival now, or is no longer configured.
         var haveRivalsGivenUp = serving.IsEmpty && nonRivals.Contains(_stoodDownFor & others);
         if (!_stoodDownFor.IsEmpty && (isOwnHistoryServed || haveRivalsGivenUp))
         {
@@ -191,13 +195,19 @@ internal sealed class HistoryFilter
     }
 
     /// <summary>Returns a warning for each rejected peer, or none if this node has stood down itself.</summary>
-    public IEnumerable<Finding> FindingsAbout(NodeSet others, Func<NodeId, string> nameOf) =>
-        (_hasStoodDown ? NodeSet.Empty : others)
-        .Select(node => _peers.ElementAtOrDefault(node.Index) is { } peer ? ExplainRejection(peer, nameOf(node)) : null)
-        .OfType<Finding>();
+    public IEnumerable<Finding> FindingsAbout(NodeSet others, Func<NodeId, string> nameOf)
+    {
+        var nodes = _hasStoodDown ? NodeSet.Empty : others;
+        return nodes.Select(node => FindRejectionWarning(node, nameOf)).OfType<Finding>();
+    }
+
+    private Finding? FindRejectionWarning(NodeId node, Func<NodeId, string> nameOf) =>
+        _peers.ElementAtOrDefault(node.Index) is { } peer ? ExplainRejection(peer, nameOf(node)) : null;
 
     /// <summary>Returns the warning that explains why a peer is rejected; null if it is admitted.</summary>
-    /// <remarks>A recovery names the nodes that were lost. So a generation without any comes from a restore.</remarks>
+    /// <remarks>
+    /// <c>Lost.IsEmpty</c> tests for a restore from a backup: the generation of a recovery always names lost nodes.
+    /// </remarks>
     private Finding? ExplainRejection(Peer peer, string name) => peer switch
     {
         { Relation: HistoryRelation.Same, HasStoodDown: false } => null,

@@ -5,8 +5,9 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Rejects a peer whose incarnation number is below one that the cluster remembers, and sends it the higher number.
-/// Such a node has a new or outdated disk and a clock that is behind. If it became a member, an old proof that the
-/// higher incarnation is off would apply to it, and it would count as off while it runs resources.
+/// Such a node has a new or outdated disk and a clock that is behind. Suppose that incarnation 9 of n1 was fenced, and
+/// n1 then joined as incarnation 5. The proof that 9 is off covers all lower numbers, so n1 would count as off while it
+/// runs resources.
 /// </summary>
 internal sealed class IncarnationFilter
 {
@@ -32,24 +33,27 @@ internal sealed class IncarnationFilter
     }
 
     /// <summary>
-    /// Returns whether a heartbeat's incarnation is high enough, and sends a rejection if not. A delayed packet of an
-    /// earlier incarnation is rejected too, but later incarnations ignore that rejection.
+    /// Returns whether a heartbeat's incarnation is high enough, and sends a rejection if not.
     /// <paramref name="highestHeard"/> is the highest incarnation of the peer that this node has heard, and
-    /// <paramref name="isHeard"/> is true if that incarnation is still running.
+    /// <paramref name="isHeard"/> is true if that incarnation is still running. A delayed packet of an earlier
+    /// incarnation causes a rejection too, which is harmless: the running incarnation sees that it names another one.
     /// </summary>
     public bool TryAdmit(NodeId from, Heartbeat heartbeat, ulong highestHeard, bool isHeard, Effects effects)
     {
-        var minIncarnation =
-            Math.Max(highestHeard, from.Index < _highestIncarnations.Length ? _highestIncarnations[from.Index] : 0);
+        var highestRemembered = from.Index < _highestIncarnations.Length ? _highestIncarnations[from.Index] : 0;
+        var minIncarnation = Math.Max(highestHeard, highestRemembered);
         _rejectedOldReleases -= from;
         if (heartbeat.Incarnation >= minIncarnation) return true;
-        if (heartbeat.Newest < FeatureLevel.IncarnationFloors)
+        var newestSupportedLevel = heartbeat.Newest;
+        if (newestSupportedLevel < FeatureLevel.IncarnationFloors)
         {
-            // The peer's release does not understand the rejection, so only the administrator can help.
+            // The peer's release does not understand the rejection, so warn the administrator instead. If a later
+            // incarnation is running, this heartbeat is only a delayed packet, and needs no warning.
             if (!isHeard) _rejectedOldReleases |= NodeSet.Of(from);
         }
         else if (minIncarnation <= Incarnations.MaxReported)
         {
+            // A number above MaxReported would make the message invalid, so such a peer gets no answer.
             effects.Send(from, new IncarnationTooLow(heartbeat.Incarnation, minIncarnation));
         }
 

@@ -12,8 +12,8 @@ internal static class KeepAliveSender
     private const int MaxPacketsPerHeartbeat = 10;
 
     /// <summary>
-    /// How many keep-alive requests are sent at once. Together with two missed heartbeats, four packets must then be
-    /// lost before a peer counts as dead, which is as many as for a full token timeout.
+    /// How many copies of a keep-alive request are sent at once. A peer then counts as dead only if two heartbeats and
+    /// both answers are lost. That makes four lost packets, as many as it takes with a full token timeout.
     /// </summary>
     private const int RequestCopies = 2;
 
@@ -28,9 +28,9 @@ internal static class KeepAliveSender
     {
         Invariant.That(heartbeatInterval > TimeSpan.Zero, heartbeatInterval);
 
-        // Divide the heartbeat interval by the target time, rounding up.
-        var packetCount =
-            (int)Math.Min((heartbeatInterval.Ticks - 1) / TargetInterval.Ticks + 1, MaxPacketsPerHeartbeat);
+        // The count includes the heartbeat itself. The division rounds up.
+        var packetsForTarget = (heartbeatInterval.Ticks - 1) / TargetInterval.Ticks + 1;
+        var packetCount = (int)Math.Min(packetsForTarget, MaxPacketsPerHeartbeat);
         var interval = new TimeSpan(heartbeatInterval.Ticks / packetCount);
         if (packetCount > 1) effects.After(interval, new KeepAliveDue(interval, packetCount - 1));
     }
@@ -62,10 +62,14 @@ internal static class KeepAliveSender
     /// <summary>Returns the peers whose release supports keep-alives.</summary>
     private static NodeSet FilterSupporting(NodeSet peers, Heartbeat[] lastHeartbeats)
     {
+        var supportingPeers = peers;
         foreach (var peer in peers)
-            if (lastHeartbeats[peer.Index].Newest < FeatureLevel.KeepAlives)
-                peers -= peer;
-        return peers;
+        {
+            var newestSupportedLevel = lastHeartbeats[peer.Index].Newest;
+            if (newestSupportedLevel < FeatureLevel.KeepAlives) supportingPeers -= peer;
+        }
+
+        return supportingPeers;
     }
 }
 

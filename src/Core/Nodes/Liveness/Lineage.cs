@@ -49,8 +49,9 @@ internal readonly record struct Lineage(ulong ClusterId, ClusterGeneration? Gene
         if (ClusterId != 0 && other.ClusterId != 0 && ClusterId != other.ClusterId) return HistoryRelation.Foreign;
         if (GenerationNumber == other.GenerationNumber) return HistoryRelation.Same;
 
-        // The same recovery command may have been run on two survivors, which each numbered the new generation by their
-        // own clock. Neither is the other's ancestor, so the higher number wins, as it does if the ancestry is unknown.
+        // Normally the lists of ancestors decide. In two cases the history with the higher number counts as the newer
+        // one instead. First, a side may not know its ancestors. Second, the same recovery command may have been run on
+        // two survivors. Each then numbered the new generation by its own clock, and neither descends from the other.
         var comparesByNumber =
             !HasAncestry || !other.HasAncestry || Generation?.IsFromSameRecoveryAs(other.Generation) == true;
         if (comparesByNumber)

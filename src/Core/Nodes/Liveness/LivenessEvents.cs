@@ -162,9 +162,10 @@ public abstract record Departing : Event
     internal bool Detaches { get; init; }
 
     /// <summary>
-    /// Whether nothing runs here any more, so that the next incarnation gets a new <see cref="Started.Boot"/>, the id
-    /// that stays the same while processes of an earlier incarnation may still run. This is stricter than counting as
-    /// off: a node that is fenced from its storage counts as off while it still has resource instances to stop.
+    /// Whether no process of this incarnation is left running, so that the next incarnation gets a new boot id
+    /// (<see cref="Started.Boot"/>). Incarnations share a boot id for as long as processes of an earlier one may still
+    /// run. A node can count as off while this is false: if it is fenced from its storage, it may still have resource
+    /// instances to stop.
     /// </summary>
     internal bool EndsBoot { get; init; } = true;
 
@@ -223,8 +224,8 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
     public bool IsPassing { get; init; }
 
     /// <summary>
-    /// The same as <see cref="Level"/> if the peer could speak a newer level than the one in force there; otherwise
-    /// zero.
+    /// The protocol level in force on the peer (<see cref="Level"/>), if the peer's release supports a newer level.
+    /// Zero if the peer already uses the newest level that it supports.
     /// </summary>
     public int LowLevel { get; init; }
 
@@ -237,10 +238,10 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
     /// <summary>The protocol level in force on the peer.</summary>
     internal int Level { get; init; }
 
-    /// <inheritdoc cref="HistoryReport.Cluster"/>
+    /// <summary>The id of the peer's cluster; zero if its heartbeats report none.</summary>
     internal ulong Cluster { get; init; }
 
-    /// <inheritdoc cref="Heartbeat.Watchdog"/>
+    /// <summary>The kind and timeout of the peer's watchdog, encoded as in <see cref="Heartbeat.Watchdog"/>.</summary>
     internal ulong Watchdog { get; init; }
 
     /// <summary>
@@ -275,6 +276,7 @@ internal sealed record DifferencesExpected : Event;
 /// </param>
 internal sealed record PeersIgnored(NodeSet Peers, bool OnlyWithQuorum) : Event
 {
+    /// <summary>Returns whether the sender of this heartbeat is to be ignored.</summary>
     public bool AppliesTo(NodeId peer, Heartbeat heartbeat) =>
         Peers.Contains(peer) && (!OnlyWithQuorum || heartbeat.History?.State == ServiceState.Serving);
 }

@@ -50,15 +50,26 @@ public static class LivenessKinds
         Fixed with { Name = name, Create = node => CreateComponent(node, peer => detectorOf(node, peer)) };
 
     private static HeartbeatLiveness CreateComponent(
-        ComponentContext node, Func<NodeId, ILinkDetector?>? createDetector) => new(
-        node.Self, node.Configuration.AllNodes, node.Configuration.Timing, SettingList.Of(node.Configuration).Hash,
-        peer => node.Configuration.NameOf(peer), createDetector, node.Configuration.Networks)
+        ComponentContext node, Func<NodeId, ILinkDetector?>? createDetector)
     {
-        MayActAlone = AllowsActingWithoutMajority(node.Configuration),
-        Watchdog = node.Configuration.GetWatchdogKey(node.Self),
-    };
+        return new HeartbeatLiveness(
+            node.Self,
+            node.Configuration.AllNodes,
+            node.Configuration.Timing,
+            SettingList.Of(node.Configuration).Hash,
+            peer => node.Configuration.NameOf(peer),
+            createDetector,
+            node.Configuration.Networks)
+        {
+            MayActAlone = AllowsActingWithoutMajority(node.Configuration),
+            Watchdog = node.Configuration.GetWatchdogKey(node.Self),
+        };
+    }
 
-    /// <summary>Whether a partition without a majority of the configured votes can act.</summary>
+    /// <summary>
+    /// Whether a partition without a majority of the configured votes can act: as one half of a two-node cluster,
+    /// through a quorum rule such as a tie-breaker, or because the loss of quorum is ignored.
+    /// </summary>
     internal static bool AllowsActingWithoutMajority(ClusterConfiguration configuration) =>
         PairRules.HalfHasQuorum(configuration) || configuration.Quorum.HasRules
         || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;

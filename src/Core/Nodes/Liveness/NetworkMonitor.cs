@@ -30,7 +30,7 @@ internal sealed class NetworkMonitor(NodeId self, IReadOnlyList<string> names)
             effects.Send(peers, new NetworkBeat(network, incarnation, beatNumber, impaired));
     }
 
-    /// <inheritdoc cref="PeerNetworkTracker.Receive"/>
+    /// <summary>Records a peer's beat. Returns true if the condition of a network has changed, at either end.</summary>
     public bool Receive(Instant now, NodeId from, NetworkBeat beat, TimeSpan heartbeatInterval)
     {
         Invariant.That(from != self);
@@ -49,10 +49,11 @@ internal sealed class NetworkMonitor(NodeId self, IReadOnlyList<string> names)
     public NodeSet FindImpairedPeers(int network, NodeSet peers)
     {
         Invariant.That(network < names.Count);
+        var impairedPeers = NodeSet.Empty;
         foreach (var peer in peers)
-            if (_peers[peer.Index]?.IsImpaired(network) != true)
-                peers -= peer;
-        return peers;
+            if (_peers[peer.Index]?.IsImpaired(network) == true)
+                impairedPeers += peer;
+        return impairedPeers;
     }
 
     /// <summary>Returns the state of each network for a peer. Empty before the peer's first beat.</summary>

@@ -4,9 +4,14 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Detects narrow links, which carry heartbeats but lose large packets (paper 4.2.1), as a router with a small MTU
-/// does. When a delivery stalls, each end asks the other for a large and a small probe. If only small ones arrive, both
-/// ends test all their links, which shows which end is at fault. <see cref="RoutineProbeScheduler"/> can also start
-/// such a test.
+/// does. A test has three steps:
+/// <list type="number">
+/// <item>When a delivery stalls, each end asks the other for a pair of probes: a large one, then a small one.</item>
+/// <item>If the large probe arrives, the link has passed. Otherwise the next pair is requested.</item>
+/// <item>If only small probes keep arriving, both ends test all their links, which shows which end is at fault, and
+/// finally the link counts as narrow.</item>
+/// </list>
+/// A <i>routine</i> pair, which <see cref="RoutineProbeScheduler"/> has a node send unasked, can also start a test.
 /// </summary>
 /// <remarks>
 /// A single large probe ends a test, and the next pair is requested only when the previous one has arrived. More probes
@@ -18,8 +23,10 @@ internal sealed class PacketSizeProber(NodeId self)
     private const int BeatsPerToken = 5;
     private const int BeatsPerPeriod = 10 * BeatsPerToken;
 
-    // After this many missing large probes in a row, all links are tested, or the link counts as narrow.
+    // After this many missing large probes in a row, all links are tested.
     private const int MissedToTestAll = 2;
+
+    // After this many missing large probes in a row, the link counts as narrow.
     private const int MissedToBecomeNarrow = 5;
 
     private static readonly SizeProbe Small = new();
@@ -41,28 +48,32 @@ internal sealed class PacketSizeProber(NodeId self)
     // The peers from which a large probe has arrived in this period.
     private NodeSet _passed;
 
-    // The peers whose large probes are currently being lost.
+    // The peers whose last MissedToBecomeNarrow large probes were all lost. NarrowPeers follows this set with a delay.
     private NodeSet _losingLargeProbes;
 
     // The peers with which a delivery has stalled.
     private NodeSet _stalled;
 
-    // The heartbeats since the period began, and those since the set of losing peers last changed. The second count
-    // stops at one token timeout.
+    // The heartbeats since the period began.
     private int _beatsInPeriod;
+
+    // The heartbeats since _losingLargeProbes last changed. The count stops at one token timeout.
     private int _beatsSinceChange;
+
+    /// <summary>Whether the set of peers that lose large probes has not changed for a token timeout.</summary>
+    private bool IsStable => _beatsSinceChange == BeatsPerToken;
 
     /// <summary>The peers from which small probes arrive but large ones do not, or did not until a token ago.</summary>
     public NodeSet NarrowPeers { get; private set; }
 
     /// <summary>
-    /// Equal to <c>Narrow</c>, but empty for a token after each change. Otherwise, when all links break or heal at
-    /// once, the first nodes to notice the fault, or the last to notice its end, would be blamed.
+    /// Equal to <see cref="NarrowPeers"/>, but empty for a token after each change. Otherwise, when all links break or
+    /// heal at once, the first nodes to notice the fault, or the last to notice its end, would be blamed.
     /// </summary>
-    public NodeSet StableNarrowPeers => _beatsSinceChange == BeatsPerToken ? NarrowPeers : NodeSet.Empty;
+    public NodeSet StableNarrowPeers => IsStable ? NarrowPeers : NodeSet.Empty;
 
     /// <summary>
-    /// Whether a delivery has stalled on one of the settled narrow links. Until then, these links do no harm.
+    /// Whether a delivery to one of the <see cref="StableNarrowPeers"/> has stalled. A narrow link does no harm before.
     /// </summary>
     public bool HasStalled => StableNarrowPeers.Overlaps(_stalled);
 
@@ -119,14 +130,15 @@ internal sealed class PacketSizeProber(NodeId self)
     private void AdvanceCounters()
     {
         _beatsSinceChange = Math.Min(_beatsSinceChange + 1, BeatsPerToken);
-        NarrowPeers = _beatsSinceChange == BeatsPerToken ? _losingLargeProbes : NarrowPeers | _losingLargeProbes;
+        // A peer is added to the narrow peers at once, but is removed only when nothing has changed for a token.
+        NarrowPeers = IsStable ? _losingLargeProbes : NarrowPeers | _losingLargeProbes;
         _beatsInPeriod = (_beatsInPeriod + 1) % BeatsPerPeriod;
         if (_beatsInPeriod == 0)
         {
             _passed = NodeSet.Empty;
             _stalled &= _underTest | NarrowPeers;
         }
-        // The request or reply may have been lost.
+        // Once per token, stop waiting for the requested pairs and so ask again: a request or reply may have been lost.
         if (_beatsInPeriod % BeatsPerToken == 0) _awaitingProbes = NodeSet.Empty;
     }
 
@@ -136,20 +148,21 @@ internal sealed class PacketSizeProber(NodeId self)
     {
         peers &= lastHeartbeats[self.Index].Hears;
         var targets = _routine.SelectPeersNearNewBreaks(peers, lastHeartbeats);
-        if (targets.IsEmpty && _beatsInPeriod > 0) return;
+        var isPeriodStart = _beatsInPeriod == 0;
+        if (targets.IsEmpty && !isPeriodStart) return;
 
         // A large probe would hold up the heartbeats of a slow link (scenario a-slow-link-gets-no-routine-probes).
         var maxRoundTrip = new TimeSpan(heartbeatInterval.Ticks / 4);
         var fastPeers = FilterTestable(roundTrips.FindPeersFasterThan(maxRoundTrip, peers), lastHeartbeats);
         targets &= fastPeers;
-        if (_beatsInPeriod == 0) targets |= _routine.BeginPeriod(fastPeers);
+        if (isPeriodStart) targets |= _routine.BeginPeriod(fastPeers);
         effects.Send(targets, RoutineLarge);
         effects.Send(targets, RoutineSmall);
     }
 
     /// <summary>
-    /// Forgets that a peer's link is narrow. This is for an incarnation on a new disk, which answers no probe before it
-    /// has joined. Any other incarnation must pass a test.
+    /// Forgets that a peer's link is narrow. It is called for a peer that has restarted on a new disk, because such a
+    /// peer answers no probe before it has joined. After any other restart, the link must first pass a test.
     /// </summary>
     public void Forget(NodeId peer)
     {
@@ -188,12 +201,13 @@ internal sealed class PacketSizeProber(NodeId self)
     }
 
     /// <summary>
-    /// Starts a test of the stalled links. The first stall retests even a link that has passed, because the test
-    /// informs the other end, which may be the only one that misses large packets.
+    /// Starts a test of the stalled links. On its first stall, a link is tested even if it has passed already. Large
+    /// packets may be lost only on the way to the peer, and the probe request makes the peer test that direction.
     /// </summary>
     private void OnStalled(NodeSet peers)
     {
-        _passed -= peers - _stalled;
+        var newlyStalled = peers - _stalled;
+        _passed -= newlyStalled;
         _underTest |= peers - _passed;
         _stalled |= peers;
     }
@@ -201,7 +215,8 @@ internal sealed class PacketSizeProber(NodeId self)
     private void Receive(NodeId from, SizeProbe probe, Effects effects)
     {
         ref var missed = ref MissedCountOf(from);
-        if (probe.Padding.Bytes.IsEmpty)
+        var isSmallProbe = probe.Padding.Bytes.IsEmpty;
+        if (isSmallProbe)
         {
             missed = Math.Min(missed + 1, MissedToBecomeNarrow);
             _awaitingProbes -= from;
@@ -222,13 +237,15 @@ internal sealed class PacketSizeProber(NodeId self)
         if (missed == MissedToBecomeNarrow) _passed -= from;
 
         // Once several large probes are missing, and until the link counts as narrow, both ends test all their links.
-        if (missed is < MissedToTestAll or MissedToBecomeNarrow) return;
+        var isLinkSuspect = missed is >= MissedToTestAll and not MissedToBecomeNarrow;
+        if (!isLinkSuspect) return;
         TestAllLinks();
         effects.Send(from, new ProbesAsked(IsForAll: true));
     }
 
     private void TestAllLinks()
     {
+        // Mark every possible node. The next heartbeat narrows the set down to the actual peers.
         _underTest = NodeSet.FirstNodes(NodeSet.Capacity);
         _passed = NodeSet.Empty;
     }

@@ -7,10 +7,11 @@ namespace Ocf.Nodes;
 /// Decides whether a peer's configuration and release are compatible with this node's, so that both can be members.
 /// </summary>
 /// <remarks>
-/// Nodes apply a configuration change at different moments and must stay in contact meanwhile, so differences are
-/// tolerated for a while, but only in a peer whose current incarnation was compatible before. That is safe: the
-/// components and the node numbers cannot change within an incarnation, so they still match. Other differences do no
-/// harm however long they last, because a view requires equal members and votes, and a plan requires equal resources.
+/// Nodes apply a configuration change at different moments and must stay in contact meanwhile. So any difference is
+/// tolerated for a while after a change, but only in a peer whose current incarnation was compatible before. That is
+/// safe for two reasons. The components and the node numbers cannot change within an incarnation, so they still match.
+/// And the other settings are checked where they matter: nodes form a view only if they agree on members and votes, and
+/// follow a plan only if they agree on resources.
 /// Outside that period, a peer is excluded if it differs in a <i>vital</i> setting, one on which all nodes must agree.
 /// The upper bits of the configuration hash cover just those settings.
 /// </remarks>
@@ -46,7 +47,8 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
     public void TolerateDifferences(Instant now)
     {
         Invariant.That(timing.Token > TimeSpan.Zero);
-        var deadline = now + timing.TakeUp;
+        var timeToApplyChange = timing.TakeUp;
+        var deadline = now + timeToApplyChange;
         if (deadline > _tolerateUntil) _tolerateUntil = deadline;
     }
 
@@ -99,15 +101,16 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
         }
 
         var reason = DescribeLevelMismatch(heartbeat, level);
-        if (reason == "") return true;
+        var areLevelsCompatible = reason == "";
+        if (areLevelsCompatible) return true;
         effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, IsKeptOut: true, reason));
         return false;
     }
 
     /// <summary>
-    /// Returns whether a new node must adopt our protocol level before it is accepted. A node with an empty store
-    /// starts at the oldest level, which cannot report its watchdog, and adopts ours when it hears this node. A view
-    /// agreed before that would leave its watchdog unknown and the node impossible to fence
+    /// Returns whether a new node must adopt this node's protocol level before it is accepted. A node with an empty
+    /// store starts at the oldest level, at which heartbeats cannot report a watchdog. It adopts this node's level when
+    /// it hears this node. If it joined a view before that, its watchdog would stay unknown, and it could not be fenced
     /// (scenario a-new-node-with-an-old-file-is-reset-by-its-pill). A node that already has a view is exempt, because
     /// it may never adopt a level.
     /// </summary>

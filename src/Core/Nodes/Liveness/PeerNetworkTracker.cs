@@ -22,7 +22,7 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
     private (ulong Incarnation, ulong Number) _newest;
     private Instant _newestAt;
 
-    /// <summary>Whether the network is lossy or down for the packets of the peer.</summary>
+    /// <summary>Whether the network is lossy or down for the packets from the peer to this node.</summary>
     public bool IsImpairedHere(int network) => _links[network].Condition != NetworkCondition.Up;
 
     /// <summary>Whether the network is lossy or down in either direction.</summary>
@@ -33,10 +33,14 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
     public bool Receive(Instant now, NetworkBeat beat, TimeSpan heartbeatInterval)
     {
         var order = (beat.Incarnation, beat.Number).CompareTo(_newest);
-        // Ignore stale and invalid beats. Incarnations start at one, and the peer may have added a network before us.
-        if (order < 0 || beat.Incarnation == 0 || beat.Network >= networkCount) return false;
+        var isStale = order < 0;
+        var isFirstCopyOfBeat = order > 0;
+
+        // Incarnations start at one. The network can be unknown if the peer has added it before this node has.
+        var isInvalid = beat.Incarnation == 0 || beat.Network >= networkCount;
+        if (isStale || isInvalid) return false;
         var hasChanged = false;
-        if (order > 0) hasChanged = BeginBeat(now, beat, heartbeatInterval);
+        if (isFirstCopyOfBeat) hasChanged = BeginBeat(now, beat, heartbeatInterval);
         Invariant.That(_newestAt <= now);
         ref var link = ref _links[beat.Network];
         if (!link.HasNewestBeat)
@@ -65,15 +69,15 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
         Invariant.That(missedBits <= WindowMask);
         var missedCount = BitOperations.PopCount(missedBits);
         var hasLastBeatArrived = (missedBits & 1) == 0;
-        return current switch
-        {
-            NetworkCondition.Up when (missedBits & LastFiveMask) == LastFiveMask => NetworkCondition.Down,
-            NetworkCondition.Up or NetworkCondition.Down
-                when hasLastBeatArrived && missedCount >= MissedToBecomeLossy =>
-                NetworkCondition.Lossy,
-            _ when missedBits == WindowMask => NetworkCondition.Down,
-            _ => missedCount <= MissedToRecover ? NetworkCondition.Up : current,
-        };
+        var areLastFiveMissed = (missedBits & LastFiveMask) == LastFiveMask;
+        if (current == NetworkCondition.Up && areLastFiveMissed) return NetworkCondition.Down;
+
+        // Beats still arrive, or arrive again, but many in the window are missing.
+        if (hasLastBeatArrived && missedCount >= MissedToBecomeLossy) return NetworkCondition.Lossy;
+
+        // Gaps are expected on a lossy network, so it is down only when the whole window is missing.
+        if (missedBits == WindowMask) return NetworkCondition.Down;
+        return missedCount <= MissedToRecover ? NetworkCondition.Up : current;
     }
 
     /// <summary>
@@ -83,8 +87,9 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
     private bool BeginBeat(Instant now, NetworkBeat beat, TimeSpan heartbeatInterval)
     {
         Invariant.That(beat.Incarnation >= _newest.Incarnation);
-        // Count no losses in a burst, where beats are at most a quarter of an interval apart. After a stall, a node
-        // reads all beats of one network before those of the next.
+        // After a stall, this node reads all waiting beats of one network before those of the next, so the other
+        // networks would seem to lose them. Therefore count no losses in a burst, that is, while beats arrive at most a
+        // quarter of an interval apart.
         var isOutsideBurst = _newest != default && 4 * (now - _newestAt).Ticks > heartbeatInterval.Ticks;
         var hasChanged = false;
         for (var network = 0; network < networkCount; network++)
@@ -111,6 +116,10 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
     /// <summary>The state of one network between the peer and this node.</summary>
     /// <param name="MissedBits">One bit per beat, set if it was lost or late. The lowest bit is the newest.</param>
     /// <param name="HasNewestBeat">Whether the peer's newest beat has arrived on this network.</param>
+    /// <param name="Condition">This node's verdict on the packets from the peer.</param>
+    /// <param name="LastHeard">When the last timely beat arrived on this network; null if none has.</param>
+    /// <param name="Lag">How much later that beat arrived than on the fastest network.</param>
+    /// <param name="IsImpairedThere">Whether the peer finds the network lossy or down for this node's packets.</param>
     private record struct Link(
         NetworkCondition Condition, uint MissedBits, bool HasNewestBeat, Instant? LastHeard, TimeSpan Lag,
         bool IsImpairedThere);

@@ -30,7 +30,8 @@ internal sealed class PeerReporter(
     // By node index: the assessment that was last reported for each peer.
     private Assessment[] _reported = new Assessment[lastHeartbeats.Length];
 
-    // The failure detector's sets at the last report. They can change without anyone setting HasUpdates.
+    // The failure detector's suspect and returning peers at the last report. The detector changes these sets without
+    // setting HasUpdates, so ReportChanges compares them itself.
     private (NodeSet Suspects, NodeSet Returning) _reportedSets;
 
     // The peers for which the condition of a network has changed since the last report.
@@ -57,11 +58,17 @@ internal sealed class PeerReporter(
     }
 
     /// <summary>A finding for each redundant network that is lossy or down to a peer that is still heard.</summary>
-    private IEnumerable<Finding> NetworkFindings =>
-        from network in (Networks?.Names ?? []).Index()
-        let peers = Networks?.FindImpairedPeers(network.Index, detector.Hears) ?? NodeSet.Empty
-        where !peers.IsEmpty
-        select ImpairedNetwork.About(network.Item, NamesOf(peers));
+    private IEnumerable<Finding> NetworkFindings
+    {
+        get
+        {
+            foreach (var (index, name) in (Networks?.Names ?? []).Index())
+            {
+                var peers = Networks?.FindImpairedPeers(index, detector.Hears) ?? NodeSet.Empty;
+                if (!peers.IsEmpty) yield return ImpairedNetwork.About(name, NamesOf(peers));
+            }
+        }
+    }
 
     public void Reconfigure(NodeSet peers, Heartbeat[] heartbeats, IReadOnlyList<string> networkNames)
     {
@@ -71,6 +78,7 @@ internal sealed class PeerReporter(
         lastHeartbeats = heartbeats;
         peers.MakeRoomIn(ref _reported);
 
+        // If the list of networks has changed, discard what was measured, and report every peer again.
         if (networkNames.SequenceEqual(Networks?.Names ?? [])) return;
         Networks = networkNames.Count > 1 ? new(self, networkNames) : null;
         HasUpdates = true;

@@ -4,14 +4,16 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Measures the round-trip time to each peer (paper 4.2.1) without extra packets. A round is five heartbeats, and its
-/// first heartbeat carries an <see cref="Echo"/>. That heartbeat is both a request to every peer and the reply to one
-/// peer's request, chosen round-robin.
+/// first heartbeat has two roles. It is a request, which each peer answers sooner or later. And it carries an
+/// <see cref="Echo"/>, which answers the request of one peer, chosen round-robin. The echo says how long that request
+/// has waited, so that the peer can subtract this time.
 /// </summary>
 internal sealed class RoundTripTracker(NodeId self, NodeSet nodes)
 {
+    /// <summary>How many rounds are remembered. An echo identifies a round by its number modulo this length.</summary>
     public const int RoundHistoryLength = 8;
 
-    // By round number modulo KeptRounds: when this node sent the first heartbeat of that round.
+    // By round number modulo RoundHistoryLength: when this node sent the first heartbeat of that round.
     private readonly Instant?[] _requestSentAt = new Instant?[RoundHistoryLength];
 
     // By node index: the round and arrival time of each peer's latest request.
@@ -51,8 +53,11 @@ internal sealed class RoundTripTracker(NodeId self, NodeSet nodes)
     {
         Invariant.That(nodes.Contains(_waitingPeers));
         _requestSentAt[round % RoundHistoryLength] = now;
+
+        // With no request to answer, the echo names this node itself.
         if (_waitingPeers.IsEmpty) return new Echo(self, Round: 0, HeldMicroseconds: 0);
-        if (_answeredInCycle.Contains(_waitingPeers)) _answeredInCycle = NodeSet.Empty;
+        var haveAllHadTheirTurn = _answeredInCycle.Contains(_waitingPeers);
+        if (haveAllHadTheirTurn) _answeredInCycle = NodeSet.Empty;
         var peer = (_waitingPeers - _answeredInCycle).Lowest;
         _waitingPeers -= peer;
         _answeredInCycle += peer;
@@ -77,7 +82,7 @@ internal sealed class RoundTripTracker(NodeId self, NodeSet nodes)
 
 /// <summary>The answer to the first heartbeat of a round.</summary>
 /// <param name="Node">The node that is answered; the sender if it has none to answer.</param>
-/// <param name="Round">The last three bits of that round.</param>
+/// <param name="Round">The number of that round, modulo <see cref="RoundTripTracker.RoundHistoryLength"/>.</param>
 /// <param name="HeldMicroseconds">The time from the arrival of that heartbeat until this answer.</param>
 [Wire, Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]

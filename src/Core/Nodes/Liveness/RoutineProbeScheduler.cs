@@ -9,8 +9,11 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class RoutineProbeScheduler(NodeId self)
 {
-    // The nodes at the ends of links that were broken at the previous heartbeat, and those of them already probed.
+    // A link is broken if one of two live nodes does not hear the other, and those two nodes are its ends. These are
+    // the ends of the links that were broken at the previous heartbeat.
     private NodeSet _lastBrokenEnds;
+
+    // The ends that have already caused probes, so that one break does not cause them at every heartbeat.
     private NodeSet _probedEnds;
 
     // The peers from which a small probe has arrived, and those from which a large one has.
@@ -43,9 +46,11 @@ internal sealed class RoutineProbeScheduler(NodeId self)
     public NodeSet BeginPeriod(NodeSet peers)
     {
         Invariant.That(!peers.Contains(self));
+
+        // Forget the ends whose links have healed, so that a later break causes probes again.
         _probedEnds &= _lastBrokenEnds;
-        var higherPeers = peers - NodeSet.FirstNodes(self.Index);
         if (peers.IsEmpty) return peers;
+        var higherPeers = peers - NodeSet.FirstNodes(self.Index);
         var successor = higherPeers.IsEmpty ? peers.Lowest : higherPeers.Lowest;
         return NodeSet.Of(successor);
     }
@@ -59,9 +64,11 @@ internal sealed class RoutineProbeScheduler(NodeId self)
     public NodeSet SelectPeersNearNewBreaks(NodeSet peers, Heartbeat[] lastHeartbeats)
     {
         Invariant.That(lastHeartbeats[self.Index].Hears.Contains(peers));
+
+        // A node is alive if this node or one of its peers hears it.
         var alive = peers + self;
-        var brokenEnds = NodeSet.Empty;
         foreach (var peer in peers) alive |= lastHeartbeats[peer.Index].Hears;
+        var brokenEnds = NodeSet.Empty;
         foreach (var node in peers + self)
         {
             var unheard = alive - lastHeartbeats[node.Index].Hears - node;
@@ -70,6 +77,8 @@ internal sealed class RoutineProbeScheduler(NodeId self)
         var unprobedEnds = (brokenEnds & _lastBrokenEnds) - _probedEnds;
         _lastBrokenEnds = brokenEnds;
         _probedEnds |= unprobedEnds;
+
+        // If this node is an end itself, it probes all its links. Otherwise it probes only its links to the ends.
         return unprobedEnds.Contains(self) ? peers : unprobedEnds & peers;
     }
 }

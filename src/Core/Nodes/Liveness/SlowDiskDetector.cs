@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Detects, with periodic test writes, that this node's disk is too slow for agreeing on a view, which requires each
-/// member to persist a promise. One slow write proves nothing, so it is followed by another at once. A slow disk must
+/// Detects, with periodic test writes, that this node's disk is too slow for agreeing on a view, for which each member
+/// must write to its disk. One slow write proves nothing, so it is followed by another at once. A slow disk must
 /// complete several writes quickly before it counts as healthy again.
 /// </summary>
 internal sealed class SlowDiskDetector(TimingOptions timing)
@@ -14,7 +14,10 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
     private const int SlowWritesThreshold = 2;
     private const int FastWritesThreshold = 3;
 
+    // When the next test write is due; null before the first heartbeat.
     private Instant? _nextWriteAt;
+
+    // When the pending test write began; null if none is pending.
     private Instant? _writeStartedAt;
     private int _consecutiveSlowWrites;
     private int _consecutiveFastWrites;
@@ -32,7 +35,8 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
         Invariant.That(_writeStartedAt is not { } pendingSince || pendingSince <= now);
         if (_writeStartedAt is { } startedAt)
         {
-            // The last write is still pending. If it hangs for too long, the disk is slow without waiting for its end.
+            // The last write is still pending. If it hangs for a token per slow write of the threshold, count the disk
+            // as slow now, because the write may never complete.
             IsSlow |= now - startedAt > SlowWritesThreshold * timing.Token;
             return false;
         }
@@ -56,8 +60,8 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
         if (_consecutiveSlowWrites >= SlowWritesThreshold) IsSlow = true;
         if (_consecutiveFastWrites >= FastWritesThreshold) IsSlow = false;
 
-        // Each test write delays the next promise, so test a disk that is known to be slow less often. A first slow
-        // write is checked again at once.
+        // A test write delays the writes that a view change needs, so a disk that is known to be slow is tested half as
+        // often. After a first slow write, the next test follows at once.
         var periods = 1;
         if (IsSlow) periods = 2;
         else if (_consecutiveSlowWrites > 0) periods = 0;

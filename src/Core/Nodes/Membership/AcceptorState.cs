@@ -14,8 +14,10 @@ namespace Ocf.Nodes;
 /// </remarks>
 internal sealed class AcceptorState(NodeSet configured)
 {
-    // By node index: the newest known incarnation. The snapshot is the copy that LastSeen has handed out last.
+    // By node index: the newest known incarnation.
     private ulong[] _lastSeen = new ulong[configured.IndexLimit];
+
+    // The copy of _lastSeen that LastSeen returned last.
     private ulong[] _lastSeenSnapshot = [];
     private ulong _incarnation;
 
@@ -25,7 +27,8 @@ internal sealed class AcceptorState(NodeSet configured)
     // Whether the cluster file, the machine's records or the store showed at the start that the cluster exists.
     private bool _hasEvidence;
 
-    // Whether this node, as a newcomer, has been in a view with a member that is not one, which shows the same.
+    // Whether this node, as a newcomer, has shared a view with an established member, and so knows that the cluster
+    // exists.
     private bool _hasMetCluster;
 
     /// <summary>
@@ -34,7 +37,7 @@ internal sealed class AcceptorState(NodeSet configured)
     /// </summary>
     public bool HasNewStore { get; private set; } = true;
 
-    /// <summary>Whether this node is new and knows that the cluster exists, so that it must not found one.</summary>
+    /// <summary>Whether this node is a newcomer that knows of the cluster, and so must not found another.</summary>
     public bool MustNotFoundCluster => HasNewStore && (_hasEvidence || _hasMetCluster);
 
     /// <summary>
@@ -55,7 +58,10 @@ internal sealed class AcceptorState(NodeSet configured)
     /// <summary>The view that this node last promised to be in.</summary>
     public ViewId PromisedView => new(Epoch, Founder);
 
-    /// <summary>The last view that this node promised to another founder than the present one.</summary>
+    /// <summary>
+    /// The last view that this node promised before the founder changed, to another node or another incarnation. After
+    /// a restart, it starts as the stored promise.
+    /// </summary>
     public ViewId PreviousPromisedView { get; private set; }
 
     /// <summary>
@@ -95,8 +101,8 @@ internal sealed class AcceptorState(NodeSet configured)
         _incarnation = started.Incarnation;
         _storeId = started.Store;
 
-        // After a recovery or restore (there is a generation) the evidence is not used. It is not needed then, because
-        // the first quorum of a generation must include all the nodes with which that generation was started.
+        // A generation means that the cluster was recovered or restored. Signs of an existing cluster are ignored then.
+        // They are not needed, because the first quorum of a generation must include all nodes that it started with.
         _hasEvidence = started.Generation is null
             && (isFounded || started.Evidence.Cluster != 0 || started.Cluster is not null);
         foreach (var record in started.Records)
@@ -159,7 +165,8 @@ internal sealed class AcceptorState(NodeSet configured)
         IncarnationList.Merge(_lastSeen, propose.Lives);
         RaiseLevel(propose.Level, effects);
 
-        // A new store does not answer for the promises that this node made on its earlier disks.
+        // Start the memory when the protocol level first allows it. The store's id is an incarnation number: promises
+        // up to that incarnation were made on an earlier disk, so a new store is not expected to remember them.
         if (Level >= FeatureLevel.NewDisks) Memory ??= PromiseMemory.ForNewStore(HasNewStore ? _storeId : 0);
 
         // A view without other members is not recorded, because no peer can remember it.
@@ -192,9 +199,9 @@ internal sealed class AcceptorState(NodeSet configured)
     }
 
     /// <summary>
-    /// Records what an installed view shows about this node and its peers. A change to this node's own status is
-    /// written at once. A peer's new incarnation is written in a separate step (<c>MemoryDue</c>), and everything else
-    /// with the next write, so that the failover that follows the view does not wait for the disk.
+    /// Records what an installed view shows about this node and its peers. The failover that follows the view should
+    /// not wait for the disk, so only a change to this node's own newcomer status is written at once. A peer's new
+    /// incarnation is written in a separate step (<c>MemoryDue</c>), and everything else with the next write.
     /// </summary>
     public void MergeFrom(View view, NodeId self, Effects effects)
     {

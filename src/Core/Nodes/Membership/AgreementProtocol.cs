@@ -5,8 +5,8 @@ namespace Ocf.Nodes;
 /// <summary>
 /// The protocol by which nodes agree on a view (paper 4.2.3). The proposer, also called the founder, sends
 /// <c>Propose</c> with a new epoch. Each member persists a promise to join no older epoch, and replies with
-/// <c>Accept</c>. When all have accepted, the founder sends <c>Install</c>. This class implements both roles. A handler
-/// returns true if the node must reconsider which view it wants.
+/// <c>Accept</c>. When all have accepted, the founder sends <c>Install</c>. This class implements both roles. Each
+/// <c>On…</c> handler that returns a Boolean returns true if the node must now reconsider which view it wants.
 /// </summary>
 /// <remarks>
 /// <list type="number">
@@ -27,8 +27,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     private NodeSet _promisedNodesWithRemotes;
     private Instant _promisedAt;
 
-    // The last moment at which no peer was known to have installed the promised view. Once a peer has it, the time by
-    // which it is late on this node is counted from here.
+    // The last moment at which no peer was known to have installed the promised view. Once a peer has installed the
+    // view, this node's wait for its own Install is measured from this moment.
     private Instant _viewLateSince;
 
     // How long after its promise this node waits for the founder's Install.
@@ -40,7 +40,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     // How many of this node's proposals were rejected since it last installed a view.
     private int _rejectionCount;
 
-    // The last epoch whose acceptance this node's disk has delayed.
+    // The last epoch for which this node's slow disk has held back an Accept.
     private ulong _lastDelayedEpoch;
 
     /// <summary>The view that this node has proposed and not yet installed or given up.</summary>
@@ -120,19 +120,30 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
             SendAccept(recipients, effects);
         }
 
-        // The view is not late until some peer has it. Reporting a stall too early would be harmful, because it can get
-        // a member fenced whose links lose large packets.
-        if (awaited.IsEmpty) _viewLateSince = now;
-        else if (now - (Proposal?.SentAt ?? _viewLateSince) >= state.Timing.Heartbeat)
-            effects.Raise(new DeliveryStalled(awaited));
+        // Nothing is late while no node is awaited. Reporting a stall too early would be harmful: if a member's links
+        // lose large packets, a reported stall can get that member fenced.
+        if (awaited.IsEmpty)
+        {
+            _viewLateSince = now;
+        }
+        else
+        {
+            var waitingSince = Proposal?.SentAt ?? _viewLateSince;
+            if (now - waitingSince >= state.Timing.Heartbeat) effects.Raise(new DeliveryStalled(awaited));
+        }
+
         effects.After(state.Timing.Repetition, timer);
     }
 
     /// <summary>
-    /// Returns whether an overdue proposal must be repeated with the same nodes, instead of dropping those that have
-    /// not answered. That is so if the proposal only adds nodes to a view with quorum, only present members with
-    /// stalled disks have not answered, and the other nodes would lack quorum without them. Dropping those members
-    /// would trade a view with quorum for one without (scenario a-first-start-beside-a-stalled-disk-keeps-quorum).
+    /// Returns whether an overdue proposal must be repeated with the same nodes. Normally the nodes that have not
+    /// answered are dropped, but that would trade a view with quorum for one without if all of the following hold
+    /// (scenario a-first-start-beside-a-stalled-disk-keeps-quorum):
+    /// <list type="bullet">
+    /// <item>The proposal only adds nodes to a view that has quorum.</item>
+    /// <item>The only nodes that have not answered are present members with stalled disks.</item>
+    /// <item>The nodes that have answered would lack quorum without those members.</item>
+    /// </list>
     /// </summary>
     public bool MustProposeAgain(Instant now)
     {
@@ -169,7 +180,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
 
     /// <summary>
     /// Returns the nodes whose answer to this node's proposal is overdue. Present members get the full agreement
-    /// timeout. Newcomers, the nodes that are not in the current view, get only the <c>consensus</c> time.
+    /// timeout. Joiners, the nodes that are not in the current view, get only the <c>consensus</c> time.
     /// </summary>
     private NodeSet FindOverdueAcceptors(Instant now, Proposal proposal)
     {
@@ -179,8 +190,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         var members = state.View?.Nodes ?? NodeSet.Empty;
         var newcomers = proposal.AwaitedMembers - members - state.Self;
 
-        // A newcomer with a slow disk gets the full timeout too, unless that holds up another newcomer, which has
-        // accepted already or has appeared in this node's group since. That one would be fenced while it waits
+        // A joiner with a slow disk gets the full timeout too, unless another joiner is ready, because it has accepted
+        // or has since appeared in this node's group. The ready joiner would be fenced while it waits
         // (scenario a-newcomer-does-not-wait-for-another-with-a-stalled-disk).
         if (newcomers.Overlaps(state.Contacts.SlowDisks))
         {
@@ -254,10 +265,11 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     /// </summary>
     public bool OnAccept(Instant now, NodeId from, Accept accept, Effects effects)
     {
+        // An Accept for the view that is already installed means that the sender's Install was lost.
         if (state.View is { } installed && installed.Id.Epoch == accept.Epoch
             && installed.IncarnationOf(from) == accept.Incarnation)
         {
-            effects.Send(from, new Install(installed)); // The first Install was lost.
+            effects.Send(from, new Install(installed));
             return false;
         }
 
@@ -273,12 +285,13 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         if (!proposal.AwaitedMembers.Contains(from)) return false;
         if (proposal.Propose.LifeOf(from) != accept.Incarnation)
         {
-            WithdrawProposal(effects); // The node has restarted since we proposed.
+            // The node has restarted: its incarnation differs from the one that the proposal names (LifeOf).
+            WithdrawProposal(effects);
             return true;
         }
 
-        // A lower level cannot answer this proposal. It answers an earlier incarnation of this node, which had another
-        // disk and proposed the same epoch.
+        // An Accept with a lower protocol level cannot be an answer to this proposal. It answers an earlier incarnation
+        // of this node, which had another disk and proposed the same epoch.
         if (accept.Level < proposal.Propose.Level) return false;
         if (accept.Level > proposal.Propose.Level)
         {
@@ -298,9 +311,9 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         proposal.AddAcceptance(from, accept);
         if (from == state.Self)
         {
-            // The proposal leaves this node only when the promise is on disk, as does this Accept. So the timeouts
-            // start now.
-            Invariant.That(now < proposal.SentAt, now, proposal.SentAt); // The timeouts start only once.
+            // Both the Propose and this node's own Accept are held back until its promise is on disk. So the Propose
+            // is leaving only now, and the timeouts start now. Until then, SentAt lies in the future.
+            Invariant.That(now < proposal.SentAt, now, proposal.SentAt);
             proposal.SentAt = now;
             effects.After(state.Timing.Consensus, LookDue.Instance);
             effects.After(state.GetAgreementTimeout(proposal.Propose.Members), LookDue.Instance);
@@ -406,16 +419,16 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
             proposal.Epoch, promise.Epoch, promise.Founder, state.Self);
         var contacts = state.Contacts;
 
-        // The oldest member coordinates. These members would be poor coordinators, so the view lists them as its
-        // youngest: those with a slow disk or a bad link, and those that have asked to hand over coordination.
+        // The oldest member of a view coordinates, so the view lists poor coordinators as its youngest members: those
+        // with a slow disk, a bad link or a broken link, and those that have asked to hand over coordination.
         var demoted = contacts.UnfitToLead | (contacts.MembersWithPendingBreaks - state.Self) | state.DemotedNodes;
         demoted |= state.Complaints.DemotedNodes;
         var quorateView = state.Electorates.HasWonQuorum ? state.View : null;
         var view = proposal.BuildView(state.Self, demoted, state.Electorates.PromisedConfiguration, quorateView);
 
-        // An answer may show that a member has had a higher incarnation (LastLifeOf) than its present one. Liveness
-        // rejects such a member, but has not known of the higher one so far. Inform it, and propose again after a
-        // heartbeat.
+        // An answer may show that a member once had a higher incarnation (LastLifeOf) than its present one. Liveness
+        // must reject such a member, but does not know the higher number yet. So pass that number to liveness, and
+        // propose again after a heartbeat.
         if (view.Members.Any(member => member.Incarnation < view.LastLifeOf(member.Node)))
         {
             promise.MergeFrom(view.LastSeen);
@@ -426,6 +439,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
             return false;
         }
 
+        // If all nodes that matter support a newer protocol level, propose again at that level.
         var speaksNewerLevel = view.Level < state.SupportedLevels.Newest;
         var level = speaksNewerLevel ? state.GetCommonLevel(view.Nodes, FindNeverJoinedNodes(view)) : view.Level;
         if (speaksNewerLevel && level > view.Level)
@@ -460,6 +474,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     /// </summary>
     private NodeSet FindNeverJoinedNodes(View view)
     {
+        // A view's Newcomers are its members with new stores.
         var membersWithData = view.Nodes - view.Newcomers;
         var voters = membersWithData.IsEmpty ? view.Nodes : membersWithData;
         if (!state.Contacts.CanFoundCluster(voters)) return NodeSet.Empty;
@@ -490,6 +505,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
 
     private Accept CreateAccept()
     {
+        // The epoch in which this node became a member; zero without a view.
         var joinedEpoch = state.View?.BornOf(state.Self) ?? 0;
         Invariant.That(joinedEpoch <= promise.Epoch, joinedEpoch, promise.Epoch);
         return new Accept(

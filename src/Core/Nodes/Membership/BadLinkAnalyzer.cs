@@ -39,8 +39,12 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
     public bool MayLeaveOut(NodeSet nodes) => votes.HasOutrightQuorum(heardNodes - nodes);
 
     /// <summary>Whether these are two nodes with the same votes.</summary>
-    public bool AreEqualPair(NodeSet nodes) =>
-        nodes.Count == 2 && 2 * votes.CountVotes(nodes - nodes.Lowest) == votes.CountVotes(nodes);
+    public bool AreEqualPair(NodeSet nodes)
+    {
+        if (nodes.Count != 2) return false;
+        var secondNodeVotes = votes.CountVotes(nodes - nodes.Lowest);
+        return 2 * secondNodeVotes == votes.CountVotes(nodes);
+    }
 
     /// <summary>
     /// Returns the nodes to exclude because their links to most members lose many heartbeats, in either direction. Such
@@ -54,7 +58,8 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         Invariant.That(view.Contains(connectivity.Self), view, connectivity.Self);
         var members = view.Nodes;
         if (AffectedNodes.IsEmpty || !votes.HasOutrightQuorum(members)) return NodeSet.Empty;
-        // Disregard restarted members, because a new incarnation does not hear the others yet
+        // InSameLifeAs returns the members that still run the incarnation with which they joined the view. The others
+        // are disregarded, because a new incarnation does not hear its peers yet
         // (scenario a-restarted-member-is-no-witness-against-a-well-node).
         var notRestarted = view.InSameLifeAs(connectivity);
         var faulty = NodeSet.Empty;
@@ -93,10 +98,10 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
     }
 
     /// <summary>
-    /// Returns the members to exclude when the members alone cannot tell which end of their bad links is at fault,
-    /// using the links to nodes that want to join
-    /// (scenario a-degraded-coordinator-spares-a-node-that-has-just-booted). A member
-    /// is excluded if it has bad links to several nodes, and the rest have a majority and no bad link.
+    /// Returns the members to exclude when the links among the members do not show which end is at fault. The links to
+    /// joiners, the nodes that want to join the view, then count as evidence too. A member is excluded if it has bad
+    /// links to several nodes, and the rest have a majority and no bad link
+    /// (scenario a-degraded-coordinator-spares-a-node-that-has-just-booted).
     /// </summary>
     private NodeSet FindFaultyUsingJoiners(NodeSet suspects, NodeSet members)
     {
@@ -129,8 +134,8 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         Invariant.That(members.Contains(notRestarted), members, notRestarted);
         var badPeers = connectivity.BadLinksOf(node, members, members & connectivity.Reachable);
         if (badPeers.IsEmpty) return false;
-        // A member that does not hear the node at all is no evidence by itself, because silence may be brief. But
-        // losses have been reported here, so such members count as bad links too.
+        // Silence alone is no evidence, because it may be brief. But the examined node is already known to have a bad
+        // link, so each member that does not hear it at all counts as another bad link.
         badPeers |= connectivity.DeafTo(NodeSet.Of(node), notRestarted & (connectivity.Reachable - node));
         if (2 * badPeers.Count < members.Count) return false;
 
@@ -149,8 +154,8 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
     /// (scenario a-narrow-tunnel-costs-no-member-in-a-restart).
     /// </summary>
     private bool LosesOnlyLargePackets(NodeId node, NodeSet peers) =>
-        connectivity.NarrowLinksOf(node, peers) is { IsEmpty: false } narrow
-        && narrow.Contains(connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable));
+        connectivity.NarrowLinksOf(node, peers) is { IsEmpty: false } narrowPeers
+        && narrowPeers.Contains(connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable));
 
     /// <summary>Whether the node hears all the others, and each of them hears the node.</summary>
     private bool IsInContactWithAll(NodeId node, NodeSet others)

@@ -17,22 +17,23 @@ internal sealed class BrokenLinkTracker
     // By node index: the other ends of that node's links that have been bad or broken.
     private NodeSet[] _troubledPeers = [];
 
-    // Two heartbeats after the first link was given up; null while none is.
+    // The time from which IsOverdue is true: two heartbeats after a grace period first expired. Null while none has.
     private Instant? _overdueAt;
 
-    /// <summary>The ends of the links that are given up, because their grace period has expired.</summary>
+    /// <summary>The nodes at the ends of the broken links whose grace period has expired.</summary>
     public NodeSet ExpiredEnds { get; private set; }
 
-    /// <summary>Whether a link was given up at least two heartbeats ago, and both its ends are still members.</summary>
+    /// <summary>Whether a link's grace period expired two heartbeats ago or more, and both ends are members.</summary>
     public bool IsOverdue { get; private set; }
 
     /// <summary>The ends of the links that are still in their grace period, and may yet heal.</summary>
     public NodeSet EndsInGracePeriod { get; private set; }
 
     /// <summary>
-    /// The one member that is an end of every broken link, and has had several bad or broken links since the first one
-    /// broke (a-lossy-coordinator-displaces-no-well-member). Empty if there is none. Evidence is accumulated because a
-    /// lossy link looks good now and then (scenario a-link-that-heals-still-tells-which-node-is-lossy).
+    /// The one member that is an end of every broken link, and has had several bad (lossy) or broken links since the
+    /// first one broke (scenario a-lossy-coordinator-displaces-no-well-member). Empty if there is none. Evidence is
+    /// accumulated because a lossy link looks good now and then
+    /// (scenario a-link-that-heals-still-tells-which-node-is-lossy).
     /// </summary>
     public NodeSet FaultyNode { get; private set; }
 
@@ -59,6 +60,7 @@ internal sealed class BrokenLinkTracker
         }
         else if (_overdueAt is null)
         {
+            // LookDue is the timer that makes membership call Update again.
             effects.After(twoBeats, LookDue.Instance);
             _overdueAt = now + twoBeats;
         }
@@ -67,7 +69,7 @@ internal sealed class BrokenLinkTracker
         EndsInGracePeriod = NodeSet.Empty;
         foreach (var (first, second, _) in _breaks)
         {
-            // Once one of a node's links is given up, its other broken links get no more time.
+            // Once the grace period of one of a node's links has expired, its other broken links get no more time.
             if (ExpiredEnds.Contains(first) || ExpiredEnds.Contains(second)) continue;
             EndsInGracePeriod = EndsInGracePeriod + first + second;
             contacts[first.Index] += second;
@@ -87,10 +89,11 @@ internal sealed class BrokenLinkTracker
         {
             foreach (var second in members - contacts[first.Index] - first)
             {
-                if (second.Index < first.Index) continue;
+                if (second.Index < first.Index) continue; // Record each pair only once.
                 var since = FindBreakTime(first, second) ?? now;
-                // The timing's Patience is the length of the grace period.
-                if (since == now) effects.After(timing.Patience, LookDue.Instance);
+                var isNewBreak = since == now;
+                var gracePeriod = timing.Patience;
+                if (isNewBreak) effects.After(gracePeriod, LookDue.Instance);
                 _breaks.Add(new BrokenLink(first, second, since));
             }
         }
@@ -116,15 +119,16 @@ internal sealed class BrokenLinkTracker
     }
 
     /// <summary>
-    /// Returns the ends of the links whose grace period has expired. Links that broke at the same time, but were
-    /// noticed up to two heartbeats apart, are given up together.
+    /// Returns the ends of the links whose grace period has expired. Links that broke at the same time may have been
+    /// noticed up to two heartbeats apart. So once one link has expired, the period of the others is that much shorter.
     /// </summary>
     private NodeSet FindExpiredEnds(Instant now, TimingOptions timing)
     {
-        var timeout = timing.Patience;
+        var gracePeriod = timing.Patience;
+        var timeout = gracePeriod;
         foreach (var link in _breaks)
-            if (now - link.Since >= timing.Patience)
-                timeout = timing.Patience - timing.Heartbeat - timing.Heartbeat;
+            if (now - link.Since >= gracePeriod)
+                timeout = gracePeriod - timing.Heartbeat - timing.Heartbeat;
         var ends = NodeSet.Empty;
         foreach (var link in _breaks)
             if (now - link.Since >= timeout)
@@ -133,6 +137,7 @@ internal sealed class BrokenLinkTracker
         return ends;
     }
 
+    /// <summary>Returns when a link broke; null if it was not broken at the previous update.</summary>
     private Instant? FindBreakTime(NodeId first, NodeId second)
     {
         Invariant.That(first.Index < second.Index, first, second);

@@ -23,6 +23,9 @@ internal sealed class ComplaintTracker(MembershipState state)
     /// <summary>How often the delay between renewals may double. It starts at the consensus timeout.</summary>
     private const int MaxDoublings = 5;
 
+    /// <summary>How many nodes must accuse a peer before it is excluded.</summary>
+    private const int AccusersToExclude = 2;
+
     private static readonly FindingKind InvalidMessage = new(
         "invalid-message", "has dropped an invalid {message} message of {peer}: {remedy}",
         "if this recurs, run 'ocf report', then restart the node that the warnings have in common; if it goes on, "
@@ -50,8 +53,9 @@ internal sealed class ComplaintTracker(MembershipState state)
             .Select(last => CreateFinding(last, state.Configuration));
 
     /// <summary>
-    /// This node, if it should hand over coordination; otherwise empty. Some messages go only to the coordinator, so if
-    /// a new view has not helped, the next member takes over and can become the second accuser.
+    /// This node, if it should hand over coordination; otherwise empty. Some messages go only to the coordinator, so no
+    /// other node sees that they are invalid. If a renewal has not helped, the next member therefore takes over, gets
+    /// those messages, and can become the second accuser.
     /// </summary>
     public NodeSet DemotedNodes
     {
@@ -177,7 +181,8 @@ internal sealed class ComplaintTracker(MembershipState state)
     private static void AddAccuser(Instant now, Complaint complaint, NodeId accuser, Effects effects)
     {
         complaint.Accusers += accuser;
-        if (complaint.Accusers.Count < 2 || complaint.ExcludedUntil is not null) return;
+        var isAlreadyExcluded = complaint.ExcludedUntil is not null;
+        if (complaint.Accusers.Count < AccusersToExclude || isAlreadyExcluded) return;
         complaint.ExcludedUntil = now + ExclusionTime;
         effects.After(ExclusionTime, LookDue.Instance);
     }

@@ -13,6 +13,11 @@ namespace Ocf.Nodes;
 /// An update has four steps: rank the heard nodes and find the view that has quorum; exclude nodes; compute the
 /// contacts among the remaining candidates; and choose which nodes give way if links are broken or disks are slow.
 /// <para>
+/// A <i>leader</i> is the node that proposes a group's view. Nodes have a <i>rank</i>, their right to lead, and the
+/// members that joined earlier ("older" ones) rank higher. A node <i>refuses</i> a peer that has not responded to it.
+/// The timer <c>LookDue</c> causes another update.
+/// </para>
+/// <para>
 /// A broken link carries no heartbeats, and a bad link loses many. A lossy node is one that is blamed for such links.
 /// An outright quorum needs no tie-break. <c>connectivity.Said</c> holds each node's last heartbeat, by node index.
 /// </para>
@@ -99,7 +104,10 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// </summary>
     public bool HasMajority => HasOutrightQuorum(FindBestGroup(_candidates));
 
-    /// <inheritdoc cref="VotesInForce.GetPendingVotes"/>
+    /// <summary>
+    /// The new votes of a configuration change, if all nodes in contact have applied them but no view here has them
+    /// yet; otherwise null.
+    /// </summary>
     public Votes? PendingVotes { get; set; }
 
     private LossyNodeSelector LossySelector => field ??= new(_brokenLinks);
@@ -141,6 +149,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         var others = connectivity.HeardBy(connectivity.Reachable - excluded) - excluded;
         _candidates = (_isExcluded ? NodeSet.Empty : others) + self;
         FindMutualContacts(connectivity);
+
+        // InSameLifeAs returns the members that have not restarted since the view was installed.
         if (view is not null) UpdateBrokenLinks(now, connectivity, view, effects);
         _lossy = view?.Level >= FeatureLevel.BadLinks
             ? LossySelector.SelectNodesToDrop(
@@ -207,8 +217,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// </summary>
     private void LeaveOutSlowDisks()
     {
-        _omittedSlowNodes =
-            HasLostMember && !DispensableSlowNodes.Contains(self) ? DispensableSlowNodes & _candidates : NodeSet.Empty;
+        var shouldOmit = HasLostMember && !DispensableSlowNodes.Contains(self);
+        _omittedSlowNodes = shouldOmit ? DispensableSlowNodes & _candidates : NodeSet.Empty;
         _candidates -= _omittedSlowNodes;
         if (_omittedSlowNodes.IsEmpty) return;
 
@@ -254,9 +264,9 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         var oldest = FindHighestRanked(group);
         var connected = group & (_precedence.GetNodesInSameView(oldest) - MembersWithPendingBreaks);
 
-        // Of the two ends of a broken link, the older would normally lead. If that end is the lossy one, the younger
-        // end may not know that it is, and would wait for it instead of proposing. So pass over both ends
-        // (scenario the-end-of-a-cut-that-stays-need-not-know-why). This node never passes over itself: it does know
+        // Of the two ends of a broken link, the older would normally lead. But if the older end is lossy, the younger
+        // end may not know that, and would wait for the older one instead of proposing. So neither end is chosen
+        // (scenario the-end-of-a-cut-that-stays-need-not-know-why). The exception is this node itself: it does know
         // which end is lossy, and the others may be waiting for it (scenario the-end-of-a-cut-that-knows-why-leads).
         if (_brokenLinks.IsOverdue && _lossy.Contains(FindHighestRanked(_brokenLinks.ExpiredEnds)))
             connected -= _brokenLinks.ExpiredEnds - self;
@@ -268,13 +278,17 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// otherwise those in force.
     /// </summary>
     /// <remarks>
-    /// Peers may already have a view under the new votes, which is a majority only under the old ones. By the old votes
-    /// this node would wait for that view to lead, while by the new votes its members wait for this node.
+    /// During a change of votes, some peers may already have formed a view under the new votes, although they are a
+    /// majority only under the old votes. Ranking by the old votes, this node would wait for those peers to propose.
+    /// Ranking by the new votes, they wait for this node, so nobody would propose.
     /// </remarks>
-    private VoteCounter GetRankingVotes(View? view) =>
-        PendingVotes is { } pending && !_votes.WithoutElectorates.HasOutrightQuorum(view?.Nodes ?? NodeSet.Empty)
-            ? new VoteCounter(pending, _votes.Zones)
-            : _votes.WithoutElectorates;
+    private VoteCounter GetRankingVotes(View? view)
+    {
+        var votesInForce = _votes.WithoutElectorates;
+        if (PendingVotes is not { } pending) return votesInForce;
+        var hasMajority = votesInForce.HasOutrightQuorum(view?.Nodes ?? NodeSet.Empty);
+        return hasMajority ? votesInForce : new VoteCounter(pending, _votes.Zones);
+    }
 
     private NodeId FindHighestRanked(NodeSet group)
     {
@@ -308,6 +322,8 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     private bool HasBeenReplaced(Instant now, View? view, Effects effects)
     {
         Invariant.That(_heardNodes.Contains(QuorateMembers), _heardNodes, QuorateMembers);
+
+        // This node's view has the votes for quorum, but the members with quorum are in a newer view.
         var isSuperseded =
             view is { Level: >= FeatureLevel.BadLinks } && !QuorateMembers.IsEmpty && HasOutrightQuorum(view.Nodes)
             && _precedence.ViewOf(QuorateMembers.Lowest).CompareTo(view.Id) > 0;
@@ -354,7 +370,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         return before != (_votes.Quorum, _votes.QuorateMembers);
     }
 
-    /// <inheritdoc cref="VoteCounter.HasOutrightQuorum"/>
+    /// <summary>Whether these nodes have quorum without having to win a tie.</summary>
     public bool HasOutrightQuorum(NodeSet nodes) => _votes.HasOutrightQuorum(nodes);
 
     /// <summary>
@@ -387,11 +403,13 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
             var nonLossy = candidates - _lossy;
             foreach (var node in nonLossy.IsEmpty ? candidates : nonLossy)
             {
-                // The score compares the chance of quorum first, then the votes, then the number of nodes. Each factor
-                // is larger than anything that the later criteria can add.
+                // Score the group that the node and its contacts would form. The chance of quorum counts first, then
+                // the votes, then the number of nodes. Each weight exceeds anything that the later criteria can add.
+                const long quorumChanceWeight = int.MaxValue;
+                var voteWeight = pool.Count + 1;
                 var contacts = (_contactsOf[node.Index] & pool) + node;
-                long score = _votes.CountVotes(contacts) * (pool.Count + 1) + contacts.Count;
-                score += (long)_votes.RankQuorumChance(contacts | group) * int.MaxValue;
+                long score = _votes.CountVotes(contacts) * voteWeight + contacts.Count;
+                score += (long)_votes.RankQuorumChance(contacts | group) * quorumChanceWeight;
                 if (score > bestScore || (score == bestScore && IsPreferred(node, best)))
                 {
                     best = node;
@@ -451,9 +469,9 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Returns the nodes that others refuse as unresponsive. Only members can refuse a member. One refusal is enough
-    /// against a node of lower precedence. Against a node of higher precedence, half of the others must agree, or a
-    /// single node with outdated information could depose a leader.
+    /// Returns the nodes that others refuse as unresponsive. A member of the view with quorum can be refused only by
+    /// other members of that view. One refusal is enough if the refuser has the higher rank. Otherwise half of the
+    /// others must agree, so that a single node with outdated information cannot depose a leader.
     /// </summary>
     private NodeSet FindRefusedNodes(Connectivity connectivity, NodeSet ownRefusals, NodeSet refusers)
     {
@@ -470,7 +488,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
                 if (!refusals.Contains(node)) continue;
                 if (peer != self && IsRefusalObsolete(connectivity, peer, node)) continue;
 
-                // The refusal of a peer with higher precedence weighs as much as that of all peers.
+                // The refusal of a peer with a higher rank weighs as much as the refusals of all peers together.
                 refusalWeight += _precedence.RanksBefore(peer, node) ? peers.Count : 1;
             }
 
@@ -481,9 +499,9 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Returns whether a peer's refusal of a node is obsolete. The peer is assumed to be in one view with the node, but
-    /// its last heartbeat still names another view, and installing the shared view ends the refusal. If the refusal
-    /// counted, a newcomer would depose the leader for which it has waited
+    /// Returns whether a peer's refusal of a node is obsolete. That is so if the ranking places both in the same view,
+    /// but the peer's last heartbeat still names another view (its <c>Beacon</c>). The peer will end the refusal when
+    /// it installs the shared view. If the refusal counted, a joining node would depose the leader that it waited for
     /// (scenario a-healed-node-does-not-depose-the-leader).
     /// </summary>
     private bool IsRefusalObsolete(Connectivity connectivity, NodeId peer, NodeId node) =>

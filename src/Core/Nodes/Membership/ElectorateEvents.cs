@@ -15,7 +15,8 @@ internal abstract record ElectorateMessage : Message
 /// <param name="Attempt">The number of the last attempt in this view that the sender has stored.</param>
 /// <param name="Identity">The identity of the witness store that the sender reaches, or zero for none.</param>
 /// <param name="IsDegraded">
-/// True if the sender reaches only a majority of the quorum disks. The identity then consists of their tags.
+/// True if the sender reaches only a majority of the quorum disks. The identity then packs the tags (short ids) of the
+/// disks that it reaches.
 /// </param>
 /// <param name="Address">See <see cref="Electorate.Address"/>.</param>
 [Wire(3, 6), Since(FeatureLevel.Electorates)]

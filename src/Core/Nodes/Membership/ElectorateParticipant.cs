@@ -35,7 +35,7 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     // Null unless this node coordinates a view that has electorates.
     private ElectorateProposer? _proposer;
 
-    // The last report sent to the coordinator in this view; null until the log has caught up.
+    // The last VoterReady sent to the coordinator in this view; null until the log has caught up in this view.
     private VoterReady? _lastReady;
 
     // The witness that this node reaches. Its identity is zero while there is none.
@@ -125,6 +125,7 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
                 OnWitnessSeen(seen, effects);
                 break;
             case VoteGranted vote when vote.View == _view?.Id:
+                // The vote settles quorum only if the view needs the vote of exactly one witness, and this is that one.
                 HasWonQuorum |= Quorum?.VoteRequest?.Identities is [var only] && only == vote.Identity;
                 break;
             case ElectorateMessage message when IsFromWrongSender(input.From, message):
@@ -161,12 +162,13 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     }
 
     /// <summary>
-    /// Stores the view's electorates before a new disk gets its vote, so that the vote cannot support an outdated
-    /// electorate.
+    /// Called when the view's quorum is confirmed. Stores the view's electorates, unless <see cref="OnCaughtUp"/> has
+    /// done so. That must happen before a node with a new disk gets its vote, or it could vote by an old electorate.
     /// </summary>
     public void OnQuorumConfirmed(Effects effects)
     {
-        if (_view?.Electorates is { } electorates && _lastReady is null)
+        var hasCaughtUp = _lastReady is not null;
+        if (_view?.Electorates is { } electorates && !hasCaughtUp)
             Store(electorates.History, CaughtUpView, effects);
     }
 
@@ -216,8 +218,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
         var hasMissedCommit = proposed.Attempt > 1 && History.Attempts.Count > 1;
         NeedsNewView |= hasPromisedLaterView || hasMissedCommit;
         if (NeedsNewView) return;
-        Store(History.WithAttempt(new(proposed.View.Packed, proposed.Attempt, proposed.Electorate)), CaughtUpView,
-            effects);
+        var attempt = new ElectorateAttempt(proposed.View.Packed, proposed.Attempt, proposed.Electorate);
+        Store(History.WithAttempt(attempt), CaughtUpView, effects);
         SendReady(proposed.Attempt, effects);
     }
 

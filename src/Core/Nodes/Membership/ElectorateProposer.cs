@@ -33,7 +33,7 @@ internal sealed class ElectorateProposer(View view)
     // The heirs that may not know yet that the handover is established.
     private NodeSet _unconfirmedHeirs;
 
-    // The current attempt if it is a handover, and the leaving members, which get it only after the heirs.
+    // If the current attempt is a handover: the attempt, and the leaving members, which get it only after the heirs.
     private (ElectorateProposed Attempt, NodeSet To)? _withheldHandover;
 
     // The number of the last attempt. Zero before the first, when members report only that they have caught up.
@@ -50,7 +50,7 @@ internal sealed class ElectorateProposer(View view)
         if (ready.Attempt != _attemptNumber || !_awaitedMembers.Contains(from)) return;
         _awaitedMembers -= from;
 
-        // Once all heirs have stored a handover, send it to the leaving members too.
+        // If only the leaving members are still awaited, all heirs have stored the handover. Send it to the rest now.
         if (_withheldHandover is var (attempt, leaving) && !leaving.IsEmpty && _awaitedMembers == leaving)
             effects.Send(leaving, attempt);
         if (_awaitedMembers.IsEmpty && _isAttemptInProgress)
@@ -76,9 +76,13 @@ internal sealed class ElectorateProposer(View view)
     /// </summary>
     public void ReportWitnessReachability(ulong enrolledIdentity, Effects effects)
     {
-        var reaching =
-            view.Nodes.Where(node => enrolledIdentity != 0 && _reports[node.Index] is { } report
-                && ReachesWitness(report, enrolledIdentity));
+        var reaching = NodeSet.Empty;
+        if (enrolledIdentity != 0)
+        {
+            reaching = view.Nodes.Where(
+                node => _reports[node.Index] is { } report && ReachesWitness(report, enrolledIdentity));
+        }
+
         if (reaching == _reachingWitness) return;
         _reachingWitness = reaching;
         effects.Raise(new WitnessReached(view.Id, reaching));
@@ -108,8 +112,9 @@ internal sealed class ElectorateProposer(View view)
         // their answers prove that they are alive (scenario no-vote-is-handed-to-a-node-that-has-just-died).
         var isHandover = next.HandedOverIn == view.Id.Packed;
         _unconfirmedHeirs = isHandover ? _heirs : NodeSet.Empty;
-        _withheldHandover = _unconfirmedHeirs.IsEmpty ? null : (attempt, view.Nodes - _heirs);
-        effects.Send(_unconfirmedHeirs.IsEmpty ? view.Nodes : _heirs, attempt);
+        var sendsToHeirsFirst = !_unconfirmedHeirs.IsEmpty;
+        _withheldHandover = sendsToHeirsFirst ? (attempt, view.Nodes - _heirs) : null;
+        effects.Send(sendsToHeirsFirst ? _heirs : view.Nodes, attempt);
     }
 
     /// <summary>
@@ -122,9 +127,9 @@ internal sealed class ElectorateProposer(View view)
         : report.Identity == enrolledIdentity;
 
     /// <summary>
-    /// Returns the wanted electorate with the identity of the witness that the members reach. If no member reaches all
-    /// quorum disks, those that some member reaches are enrolled. A disk that has merely failed stays enrolled, so that
-    /// it counts as soon as it returns.
+    /// Returns the target electorate with the identity of the witness that the members reach, which enrols that
+    /// witness. If no member reaches all quorum disks, the disks that some member reaches are enrolled instead. But if
+    /// those are all enrolled already, the identity is kept, so that a failed disk counts again as soon as it returns.
     /// </summary>
     private Electorate WithWitnessIdentity(Electorate target, Electorate newest)
     {
@@ -140,7 +145,8 @@ internal sealed class ElectorateProposer(View view)
         if (first.IsDegraded)
         {
             var tags = witnessReports.SelectMany(report => DiskTags.Unpack(report.Identity)).ToArray();
-            var areAllEnrolled = tags.All(DiskTags.Unpack(newest.Identity).Contains);
+            var enrolledTags = DiskTags.Unpack(newest.Identity);
+            var areAllEnrolled = tags.All(enrolledTags.Contains);
             identity = areAllEnrolled ? newest.Identity : DiskTags.Pack(tags);
         }
 
