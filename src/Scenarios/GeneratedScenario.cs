@@ -7,6 +7,10 @@ namespace Ocf.Scenarios;
 /// YAML tree, which is then read like any other. The reader therefore validates each generated cluster, and all later
 /// stages see a plain scenario.
 /// </summary>
+/// <param name="draw">The parsed <c>drawn</c> section, whose <c>Draw</c> generates the YAML of a cluster.</param>
+/// <param name="file">The YAML tree of the scenario file.</param>
+/// <param name="source">The text of the file, for error messages.</param>
+/// <param name="testbed">The vocabulary that the scenario may use, or null for the standard testbed.</param>
 internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, SourceText source, Testbed? testbed)
 {
     /// <summary>
@@ -16,14 +20,19 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, Sour
     public Scenario? Read(ValueReader values)
     {
         // The last alternative of every choice gives the largest cluster, which is read only for its errors.
-        Read(new ExtremeChoices(count => count - 1), values);
-        return Read(new ExtremeChoices(_ => 0), values) is { } smallest
-            ? smallest with { Drawn = draw, Generator = GenerateScenario }
-            : null;
+        var lastAlternatives = new ExtremeChoices(count => count - 1);
+        Read(lastAlternatives, values);
+
+        // The smallest cluster is a placeholder. Each run replaces it by calling Generator with its seed.
+        var firstAlternatives = new ExtremeChoices(_ => 0);
+        if (Read(firstAlternatives, values) is not { } smallest) return null;
+        return smallest with { Drawn = draw, Generator = GenerateScenario };
     }
 
+    /// <summary>The optional features, such as workloads, that a seed may add to the scenario.</summary>
     private IReadOnlyList<Feature> Features => draw.HasEverything ? (testbed ?? StandardTestbed.Testbed).Features : [];
 
+    /// <summary>Generates the scenario's YAML for a seed, from a reference architecture or a random cluster.</summary>
     public ScenarioDraft CreateDraft(ulong seed)
     {
         var choices = new SeededChoices(seed);
@@ -43,18 +52,22 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, Sour
             throw new InvariantViolation($"seed {seed} draws a bad cluster: {error.Message}");
         }
 
+        // List the features that this run has. A feature with DetectTrait is never added on purpose, so it is detected
+        // in the finished cluster. For any other feature, the draft knows whether it was added.
         var featureIndexes = from each in Features.Index()
             where each.Item.DetectTrait?.Invoke(scenario.Cluster) ?? draft.Has(each.Item)
             select each.Index;
         return scenario with { FeatureIndexes = [.. featureIndexes], GeneratedFile = draft.File };
     }
 
+    /// <summary>Reads the file with the cluster that the given choices generate.</summary>
     private Scenario? Read(IChoices choices, ValueReader values) =>
         ScenarioReader.ReadWithInlineCluster(file.With("cluster", draw.Draw(choices)), values, testbed);
 
     /// <summary>A source of choices that always picks the first alternative, or always the last.</summary>
     private sealed class ExtremeChoices(Func<long, long> choose) : IChoices
     {
+        // All streams give the same answers, so they can share one number.
         public int Open(string domain, string owner) => 0;
 
         public long Choose(int stream, long count) => choose(count);

@@ -15,20 +15,29 @@ internal sealed class LastingFaultGenerator(ClusterConfiguration cluster, Random
 
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(1);
 
+    // The names of the random node and resource that the fault affects.
     private readonly string _node =
         cluster.NameOf(NodeSelectorResolver.PickRandom(cluster.AllNodes, count: 1, random).Lowest);
     private readonly string _resource = cluster.Resources[(int)random.Below(cluster.Resources.Count)].Id;
 
     /// <summary>
-    /// The duration of the fault. The fence-loop window is not included, because its expiry changes nothing by itself.
+    /// The duration of the fault: long enough to recover from a lost node and to restart the slowest resource. The
+    /// cluster's <c>fence-loop-window</c> is not added, because its expiry changes nothing by itself.
     /// </summary>
     private string DurationClause => "for: " + TimeText.Write(
         RecoveryBound.ForNodeLoss(cluster) + cluster.Resources.Max(each => each.StartTimeout + each.StopTimeout)
             + Margin);
 
     /// <summary>The keys of <c>fail-resource</c> that select the resource on its primary or active node.</summary>
-    private string TargetClause => $"id: {_resource}, node: "
-        + (cluster.Resources[cluster.FindResource(_resource)].IsPromotable ? "primary" : "owner") + $"({_resource})";
+    private string TargetClause
+    {
+        get
+        {
+            var isPromotable = cluster.Resources[cluster.FindResource(_resource)].IsPromotable;
+            var selector = isPromotable ? "primary" : "owner";
+            return $"id: {_resource}, node: " + selector + $"({_resource})";
+        }
+    }
 
     public void AddRandomFault(ScenarioDraft draft)
     {
@@ -39,6 +48,7 @@ internal sealed class LastingFaultGenerator(ClusterConfiguration cluster, Random
     /// <summary>Returns the faults to choose from, each as the steps that inject it.</summary>
     private IEnumerable<string[]> ListCandidateFaults()
     {
+        // A node whose cable is pulled loses its witness too.
         string[] witnessSteps =
             cluster.Quorum.Witness is null ? [] : [$"{DurationClause}, fail-witness: {{how: cut, from: {_node}}}"];
         yield return [$"{DurationClause}, power-off: {_node}"];
@@ -47,19 +57,27 @@ internal sealed class LastingFaultGenerator(ClusterConfiguration cluster, Random
         yield return [$"{DurationClause}, unplug: {_node}", .. witnessSteps];
         yield return [$"{DurationClause}, partition: halves"];
         yield return [$"{DurationClause}, slow: {{node: {_node}, takes: {FaultSizes.SlowProcessor}}}"];
+
+        // A node is lost while all disks are slow.
         yield return
         [
             $"{DurationClause}, disk: {{node: all, how: slow, takes: {FaultSizes.SlowDisk}}}",
             $"{DurationClause}, power-off: {_node}",
         ];
+
+        // A resource dies, and cannot be started again on its node.
         yield return [$"{DurationClause}, fail-resource: {{{TargetClause}, action: start}}",
             $"fail-resource: {{{TargetClause}, how: die}}"];
+
+        // A resource dies while one action of its agent hangs.
         var action = random.OneOf("start", "stop", "monitor");
         yield return
         [
             $"{DurationClause}, fail-resource: {{{TargetClause}, action: {action}, how: hang}}",
             $"fail-resource: {{{TargetClause}, how: die}}",
         ];
+
+        // A node freezes while a shared fence device hangs, if the cluster has such a device.
         foreach (var device in cluster.Fencing.Where(each => each.IsShared).Take(1))
             yield return [$"{DurationClause}, fail-device: {{device: {device.Id}, how: hang}}",
                 $"{DurationClause}, pause: {_node}"];

@@ -12,16 +12,20 @@ internal static class OtherClusterReader
     public static (ClusterParts Parts, ScenarioReadContext Context)? Read(
         ValueReader values, YamlNode? node, YamlMapping mainYaml, ClusterConfiguration mainCluster, Testbed testbed)
     {
+        // Give the other cluster the tickets of the main cluster, unless it has its own.
         if (node is YamlMapping otherYaml && (otherYaml.Find("tickets") ?? mainYaml.Find("tickets")) is { } tickets)
             node = otherYaml.Put("tickets", tickets);
         if (values.Mapping(node, "'other-cluster'") is not { } reader) return null;
+
+        // The first ticket site that is not the main cluster is the default name of the other cluster.
         var otherSite = mainCluster.ArbitratedTickets.SelectMany(each => each.Sites)
             .FirstOrDefault(each => each != mainCluster.Name);
         if (otherSite is null)
             return ReportError("'other-cluster' is another site of a ticket; give 'cluster' its 'tickets'");
-        if (new ClusterReader(values, testbed.Components)
-            .Read(reader, otherSite, addressesNeeded: false) is not { } parts)
-            return null;
+        var clusterReader = new ClusterReader(values, testbed.Components);
+        if (clusterReader.Read(reader, otherSite, addressesNeeded: false) is not { } parts) return null;
+
+        // The checkers must know what each fence device really cuts.
         var cluster = SimulatedCluster.WithActualFenceScopes(parts.Configuration);
         if (cluster.Name == mainCluster.Name)
             return ReportError(

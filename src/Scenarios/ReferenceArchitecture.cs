@@ -6,8 +6,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Generates scenarios that put a cluster from <c>samples/architectures</c> under everyday faults and commands.
-/// Randomly generated clusters are combinations that hardly anyone deploys, so these clusters get half of the seeds of
-/// a sweep.
+/// Randomly generated clusters are combinations that hardly anyone deploys, so the reference architectures get half of
+/// the seeds of a swarm. Their cluster files are embedded in this assembly.
 /// </summary>
 internal sealed class ReferenceArchitecture
 {
@@ -31,7 +31,7 @@ internal sealed class ReferenceArchitecture
     private ReferenceArchitecture(string name)
     {
         using var stream = typeof(ReferenceArchitecture).Assembly.GetManifestResourceStream(name) ?? Stream.Null;
-        // Rename the resource, because the rest of the scenario may refer to it as g1.
+        // The samples call their address "vip", but the scenario file may refer to a cluster resource named "g1".
         var text = new StreamReader(stream).ReadToEnd().Replace("vip", "g1", StringComparison.Ordinal);
         _cluster = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), name).Value?.Cluster
             ?? throw new InvariantViolation($"{name} is no cluster file");
@@ -44,6 +44,7 @@ internal sealed class ReferenceArchitecture
     public static ReferenceArchitecture? ForSeed(ulong seed) =>
         seed % 2 == 0 ? All[seed / 2 % (ulong)All.Length] : null;
 
+    /// <summary>Puts this architecture's cluster into a scenario file, and adds faults that suit it.</summary>
     public ScenarioDraft CreateDraft(YamlMapping file, IChoices choices)
     {
         var draft = new ScenarioDraft(file.With("cluster", _clusterYaml), choices, features: []);
@@ -51,11 +52,15 @@ internal sealed class ReferenceArchitecture
         var switchFaults = _cluster.Fencing.Any(each => each.IsShared) ? ", switch-error, switch-hang" : "";
         var witnessFaults = _cluster.Quorum.Witness is null ? "" : ", witness-down, witness-cut";
         draft.SetOnChaosIfAbsent("mix", $"[{FaultMix}{switchFaults}{witnessFaults}]");
+
+        // After the random faults, "heal-all" repairs every node, and "heal-core" only enough nodes for a quorum.
         var finalStep = new RandomSource(choices, "architecture", "end").OneOf("heal-all", "heal-core");
         draft.SetOnChaosIfAbsent("then", finalStep);
         foreach (var clone in _cluster.Resources.Where(each => each.IsPromotable))
             draft.AddStep(
                 $"at: 5s..{Scenarios.ScenarioDraft.WorkloadEnd}, switchover: {{resource: {clone.Id}, to: random}}");
+
+        // If everything was repaired, one long fault follows, to test that the services are available during it.
         if (finalStep == "heal-all" && draft.ExpectsInvariant(ServicesTestbed.ServedDuringFaults.Word))
             new LastingFaultGenerator(_cluster, new RandomSource(choices, "architecture", "lasting"))
                 .AddRandomFault(draft);

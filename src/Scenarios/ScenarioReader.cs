@@ -23,6 +23,8 @@ public static class ScenarioReader
     private static Scenario? ReadFile(YamlNode root, ValueReader values, Testbed? testbed)
     {
         if (root is not YamlMapping file) return ReadWithInlineCluster(root, values, testbed);
+
+        // 'cluster' is the path of a cluster file, or asks for a cluster generated from each seed, or is the cluster.
         var cluster = file.Find("cluster");
         if (cluster is YamlScalar { IsNull: false } path) return ExternalClusterReader.Read(path, values, testbed);
         return ClusterDraw.Read(values, cluster) is { } draw
@@ -35,6 +37,8 @@ public static class ScenarioReader
     {
         testbed ??= StandardTestbed.Testbed;
         if (values.Mapping(root, "the scenario") is not { } file) return null;
+
+        // Fetch every top-level key first. Finish then reports the keys that were not fetched as unknown.
         values.Number(file.Require("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
         var name = ReadName(values, file.Require("name"));
         var summary = ReadSummary(values, file.Get("summary"));
@@ -55,6 +59,7 @@ public static class ScenarioReader
         file.MarkUnsupported("version");
         file.Finish();
 
+        // The remaining sections refer to the cluster's nodes and resources, and to the ids of steps.
         var stepIds = StepReader.CollectIds(values, stepsNode);
         if (values.Mapping(clusterNode, "'cluster'") is not { } cluster) return null;
         var reader = new ClusterReader(values, testbed.Components);
@@ -96,6 +101,7 @@ public static class ScenarioReader
             return testbed.With(
             [
                 .. from each in parts.Plugins
+                   // A plug-in without test vocabulary of its own gets an empty slice, so that it still runs.
                    let slice = (each.Plugin as ITestbedPlugin)?.Slice ?? new TestbedSlice(each.Kind.Role)
                    select slice with { Component = each.Kind },
             ]);
@@ -112,8 +118,8 @@ public static class ScenarioReader
     {
         if (node is null || values.Mapping(node, "'protocol-levels'") is not { } levels) return null;
         var (oldest, newest) = LevelRange.Ours;
-        var from = values.Number(levels.Require("from"), "'from'", oldest, oldest, newest);
-        var to = values.Number(levels.Get("to"), "'to'", newest, from, newest);
+        var from = values.Number(levels.Require("from"), "'from'", otherwise: oldest, least: oldest, most: newest);
+        var to = values.Number(levels.Get("to"), "'to'", otherwise: newest, least: from, most: newest);
         levels.Finish();
         return new LevelRange(from, to);
     }

@@ -1,6 +1,10 @@
 namespace Ocf.Scenarios;
 
 /// <summary>The rules of group communication that apply to the delivery of each single message.</summary>
+/// <remarks>
+/// Each handler returns a description of the violation, or null. It runs before the event is recorded, so the message
+/// shows only earlier deliveries. In the descriptions, a process "is told" a message when the message is delivered.
+/// </remarks>
 internal static class DeliveryRules
 {
     public static GroupRule Integrity { get; } = new("integrity", "what is delivered was sent, and is unchanged");
@@ -31,7 +35,11 @@ internal static class DeliveryRules
     {
         OnDelivered = (process, message) =>
         {
+            // Once a view is ending, a delivery is guaranteed only among the processes that leave the view together.
             if (message.Level < GroupLevel.Safe || process.IsViewEnding || process.View is not { } view) return null;
+
+            // The members that have already installed a later view must have received the message. The other members
+            // are checked by OnViewLeft, when they install theirs.
             foreach (var other in view.DepartedMembers)
                 if (!message.WasDeliveredTo(other))
                     return $"{process} is told {message} as safe, and {other} left {view} without it";

@@ -86,8 +86,8 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         // The process has now left every earlier view that lists it, even one that it never installed.
         foreach (var earlierView in _views.Values)
         {
-            if (earlierView == view || earlierView.Number > view.Number
-                || earlierView.DepartedMembers.Contains(process)) continue;
+            var isEarlier = earlierView != view && earlierView.Number <= view.Number;
+            if (!isEarlier || earlierView.DepartedMembers.Contains(process)) continue;
             if (!earlierView.Members.Contains(entry.Process)) continue;
             RecordViolation(entry.Line, rule => rule.OnViewLeft(process, earlierView));
             earlierView.DepartedMembers.Add(process);
@@ -111,8 +111,11 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         if (message.Content != delivered.Content)
             RecordViolation(delivered, $"{process} is told another {message} than was sent");
         foreach (var rule in _rules) RecordViolation(rule, rule.OnDelivered(process, message), delivered.Line);
+
+        // A delivery before the first view belongs to no view. The rule initial-view reports it.
         if (process.View is not { } view) return;
-        if (message.DeliveredIn is null) view.Messages.Add(message);
+        var isFirstDelivery = message.DeliveredIn is null;
+        if (isFirstDelivery) view.Messages.Add(message);
         process.RecordDelivery(message);
         message.DeliveredIn?.Receivers.Add(process);
         if (message.Level >= GroupLevel.Agreed)
@@ -127,9 +130,7 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     /// <summary>Forgets the views that all members have left.</summary>
     private void DiscardFinishedViews(int line)
     {
-        var finishedViews = _views.Values.Where(view => view.Members.All(name =>
-            _processes.TryGetValue(name, out var member)
-                && (member.HasTerminated || view.DepartedMembers.Contains(member)))).ToArray();
+        var finishedViews = _views.Values.Where(HaveAllMembersLeft).ToArray();
         foreach (var view in finishedViews)
         {
             RecordViolation(line, rule => rule.OnViewFinished(view));
@@ -138,14 +139,21 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
         }
     }
 
+    private bool HaveAllMembersLeft(TrackedView view) => view.Members.All(name =>
+        _processes.TryGetValue(name, out var member)
+        && (member.HasTerminated || view.DepartedMembers.Contains(member)));
+
+    /// <summary>Records a violation of the integrity rule, if that rule is checked.</summary>
     private void RecordViolation(GroupEntry entry, string description) =>
         RecordViolation(entry.Line, rule => rule == DeliveryRules.Integrity ? description : null);
 
+    /// <summary>Runs a check for each rule. The check returns a description of the violation, or null.</summary>
     private void RecordViolation(int line, Func<GroupRule, string?> check)
     {
         foreach (var rule in _rules) RecordViolation(rule, check(rule), line);
     }
 
+    /// <summary>Records the rule's first violation. A null description means that the rule holds.</summary>
     private void RecordViolation(GroupRule rule, string? description, int line)
     {
         if (description is not null && !HasViolation(rule)) _offences.Add(new GroupOffence(rule, description, line));

@@ -1,6 +1,12 @@
 namespace Ocf.Scenarios;
 
 /// <summary>The rules for the order in which messages are delivered: FIFO, causal and total order.</summary>
+/// <remarks>
+/// Each handler returns a description of the violation, or null. <c>OnDelivered</c> runs before a delivery is recorded,
+/// and finds messages that arrive out of order. <c>OnViewFinished</c> finds messages that were skipped. A message's
+/// <c>Number</c> is its sequence number at its sender. A vector clock holds one such number for each sender, and
+/// <c>Raise</c> keeps the higher of the old and the new number.
+/// </remarks>
 internal static class OrderRules
 {
     public static GroupRule Fifo { get; } = new("fifo", "the messages of a process arrive in its own order")
@@ -15,6 +21,8 @@ internal static class OrderRules
 
     public static GroupRule Causal { get; } = new("causal", "a message arrives after all that its sender knew")
     {
+        // CausalDependencies covers all messages on which the process's earlier deliveries depend. A message that it
+        // covers should have been delivered before those.
         OnDelivered = (process, message) =>
             message.Level >= GroupLevel.Causal && message.Number <= process.CausalDependencies[message.Sender]
                 ? $"{process} is told {message} after a message that depends on it"
@@ -29,9 +37,13 @@ internal static class OrderRules
         OnDelivered = (process, message) =>
         {
             if (message.Level < GroupLevel.Agreed || process.View is not { } view) return null;
-            if (process.AgreedMessageCount == view.AgreedOrder.Count
-                || view.AgreedOrder[process.AgreedMessageCount] == message) return null;
-            var other = view.AgreedOrder[process.AgreedMessageCount];
+
+            // AgreedOrder is the order seen by the process that is furthest ahead. If this process has caught up with
+            // it, then this delivery extends the order, and cannot contradict it.
+            var position = process.AgreedMessageCount;
+            if (position == view.AgreedOrder.Count) return null;
+            var other = view.AgreedOrder[position];
+            if (other == message) return null;
             return $"{process} is told {message} in the place of {other}, which {other.FirstReceiver} was told";
         },
     };
@@ -49,6 +61,8 @@ internal static class OrderRules
         foreach (var process in view.Receivers)
         {
             if (ordered.TrueForAll(message => message.WasDeliveredTo(process))) continue;
+
+            // For each sender, the number up to which the process must have received all messages.
             var needed = new VectorClock();
             foreach (var message in ordered)
                 if (message.WasDeliveredTo(process))

@@ -24,6 +24,7 @@ internal sealed class DependencyGraph
     /// <summary>Returns the edges of a shortest cycle, or null if the graph has no cycle.</summary>
     public IReadOnlyList<Dependency>? FindCycle()
     {
+        // Count the incoming edges of each transaction. One without outgoing edges is in no cycle, so it is left out.
         var inDegrees = _outgoingEdges.ToDictionary(each => each.Key, _ => 0);
         foreach (var edge in _outgoingEdges.Values.SelectMany(edges => edges))
             if (inDegrees.ContainsKey(edge.After))
@@ -37,18 +38,21 @@ internal sealed class DependencyGraph
             {
                 if (!inDegrees.TryGetValue(edge.After, out var count)) continue;
                 inDegrees[edge.After] = count - 1;
-                if (count == 1) sources.Enqueue(edge.After);
+                var wasLastPredecessor = count == 1;
+                if (wasLastPredecessor) sources.Enqueue(edge.After);
             }
         }
 
-        return inDegrees.Keys.Order(StringComparer.Ordinal).Select(FindShortestCycleThrough)
-            .OfType<IReadOnlyList<Dependency>>()
-            .MinBy(cycle => cycle.Count);
+        // The remaining transactions are in a cycle or after one. They are sorted to make the result deterministic.
+        var remaining = inDegrees.Keys.Order(StringComparer.Ordinal);
+        var cycles = remaining.Select(FindShortestCycleThrough).OfType<IReadOnlyList<Dependency>>();
+        return cycles.MinBy(cycle => cycle.Count);
     }
 
     /// <summary>Returns the shortest cycle through a transaction, or null if there is none.</summary>
     private List<Dependency>? FindShortestCycleThrough(string start)
     {
+        // Search breadth first until an edge leads back to the start, noting the edge that reached each transaction.
         var incomingEdge = new Dictionary<string, Dependency>();
         var queue = new Queue<string>([start]);
         while (!incomingEdge.ContainsKey(start) && queue.TryDequeue(out var current))
@@ -56,6 +60,8 @@ internal sealed class DependencyGraph
                 if (incomingEdge.TryAdd(edge.After, edge))
                     queue.Enqueue(edge.After);
         if (!incomingEdge.TryGetValue(start, out var last)) return null;
+
+        // Follow the noted edges backwards to the start.
         var cycle = new List<Dependency> { last };
         while (cycle[0].Before != start) cycle.Insert(0, incomingEdge[cycle[0].Before]);
         return cycle;

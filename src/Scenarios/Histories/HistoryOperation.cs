@@ -3,8 +3,8 @@ using System.Globalization;
 namespace Ocf.Scenarios;
 
 /// <summary>An operation of a history, from its invocation to its end.</summary>
-/// <param name="invocation">The line that begins it.</param>
-/// <param name="invokedAt">That line's index in the history.</param>
+/// <param name="invocation">The entry that begins the operation.</param>
+/// <param name="invokedAt">That entry's index in the history.</param>
 public sealed class HistoryOperation(HistoryEntry invocation, int invokedAt)
 {
     public HistoryEntry Invocation => invocation;
@@ -29,8 +29,11 @@ public sealed class HistoryOperation(HistoryEntry invocation, int invokedAt)
     public override string ToString()
     {
         var argument = invocation.Value is HistoryValue.Nothing ? "" : $" {invocation.Value}";
+
+        // The response to a write only repeats the argument, so such a result is not shown.
         var resultEqualsArgument = Completion is null || Completion.Value.ToString() == invocation.Value.ToString();
-        var answer = IsOk && (!resultEqualsArgument || argument == "") ? $" -> {Completion?.Value}" : "";
+        var repeatsArgument = resultEqualsArgument && argument != "";
+        var answer = IsOk && !repeatsArgument ? $" -> {Completion?.Value}" : "";
         var end = IsOk && Completion is { } completion ? $"to {FormatSeconds(completion.Time)}" : "without an answer";
         return $"{Function}{argument}{answer} by process {invocation.Process} ({FormatSeconds(invocation.Time)} {end})";
     }

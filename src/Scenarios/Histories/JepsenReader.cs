@@ -7,8 +7,8 @@ public sealed record HistoryRead(History? History, string Error);
 
 /// <summary>
 /// Reads histories in Jepsen's format, with one JSON object per line. Lines that do not come from a client, such as
-/// those of the nemesis, are skipped, and so are unneeded fields. Malformed content yields an error message, never an
-/// exception.
+/// those of Jepsen's fault injector (the nemesis), are skipped, and so are unneeded fields. Malformed content yields an
+/// error message, never an exception.
 /// </summary>
 public static class JepsenReader
 {
@@ -30,6 +30,7 @@ public static class JepsenReader
             : new HistoryRead(history, Error: "");
     }
 
+    /// <summary>Adds a line to the history. Returns an error message, or null if it was added or skipped.</summary>
     private static string? ReadLine(string line, History history, SequentialModelKind model)
     {
         if (string.IsNullOrWhiteSpace(line)) return null;
@@ -49,13 +50,17 @@ public static class JepsenReader
     {
         if (entry.ValueKind != JsonValueKind.Object) return "not a JSON object; write {\"type\": \"invoke\", ...}";
         if (!entry.TryGetProperty("process", out var processValue)) return "lacks 'process'";
-        if (processValue.ValueKind == JsonValueKind.String) return null; // ":nemesis" and its like.
+
+        // Clients have numbers. A process with a name, such as ":nemesis", is not a client.
+        if (processValue.ValueKind == JsonValueKind.String) return null;
         if (processValue.ValueKind != JsonValueKind.Number || !processValue.TryGetInt64(out var process))
             return $"'process' must be a whole number, not {processValue.GetRawText()}";
         var typeName = ReadKeyword(entry, "type");
         if (JepsenEntryTypes.Parse(typeName) is not { } type)
             return $"'type' must be invoke, ok, fail or info, not {typeName ?? "nothing"}";
         if (ReadKeyword(entry, "f") is not { } function) return "lacks 'f': what is done, such as \"read\"";
+
+        // The keys 'time' and 'value' are optional.
         var time = 0L;
         if (entry.TryGetProperty("time", out var timeValue)
             && (timeValue.ValueKind != JsonValueKind.Number || !timeValue.TryGetInt64(out time)))
@@ -64,8 +69,10 @@ public static class JepsenReader
         if (entry.TryGetProperty("value", out var valueElement) && ReadValue(valueElement, out value) is { } valueError)
             return valueError;
         var key = ExtractKey(function, ref value);
-        var error =
-            entry.TryGetProperty("error", out var reason) ? ReadKeyword(entry, "error") ?? reason.GetRawText() : "";
+
+        // The key 'error' is part of the history: it tells why the client's operation failed.
+        var error = "";
+        if (entry.TryGetProperty("error", out var reason)) error = ReadKeyword(entry, "error") ?? reason.GetRawText();
         var historyEntry = new HistoryEntry(time, process, type, function, key, value, error);
         if (history.Add(historyEntry) is { } orderError) return orderError;
 

@@ -19,6 +19,8 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
                 part = [];
                 operationsByKey.Add(operation.Key, part);
             }
+
+            // A failed operation is known to have had no effect, so it needs no place in the order.
             if (!operation.HasFailed) part.Add(operation);
         }
 
@@ -33,6 +35,8 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
         if (verdict == Verdict.Held)
             return new HistoryFinding(key, verdict, operations.Count, Explanation: "", Misfit: null, Prefix: []);
         if (verdict == Verdict.Failed) return Explain(key, operations, keyModel, operations[search.MisfitIndex]);
+
+        // The search reached its bound. A configuration is a set of ordered operations with the resulting state.
         var explanation =
             $"{FormatKeyPrefix(key)}undecided after {search.Configurations} configurations of "
             + $"{operations.Count} operations";
@@ -47,6 +51,7 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
     private HistoryFinding Explain(
         string key, List<HistoryOperation> operations, ISequentialModel keyModel, HistoryOperation misfit)
     {
+        // The last argument cuts the history off just before the misfit's completion.
         var prefixSearch = new LinearizationSearch(operations, keyModel, _bound, misfit.CompletedAt);
         HistoryOperation[] order =
             prefixSearch.Run() == Verdict.Held ? [.. prefixSearch.Order.Select(index => operations[index])] : [];

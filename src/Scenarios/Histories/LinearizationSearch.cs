@@ -20,8 +20,9 @@ internal sealed class LinearizationSearch
     private readonly SearchBound _bound;
     private readonly UInt128HashSet _visited = new();
 
-    // Indexed by position in the circular list, where 0 is the sentinel: the operation, and the position of its
-    // completion (0 if it has none).
+    // The list is circular, and is stored in these parallel arrays, indexed by position. Position 0 is the sentinel.
+    // For each position they hold: the operation's index; for an invocation, the position of its completion, or
+    // Sentinel if it has none; whether the entry is a completion; and the links to both neighbours.
     private readonly int[] _operation;
     private readonly int[] _completion;
     private readonly bool[] _isCompletion;
@@ -55,6 +56,8 @@ internal sealed class LinearizationSearch
         {
             var operation = operations[i];
             var isAnswered = operation.IsOk && operation.CompletedAt < end;
+
+            // An unanswered operation is left out if no other operation could observe whether it took effect.
             if (operation.InvokedAt >= end || (!isAnswered && !model.CanMatter(i))) continue;
             lines.Add((operation.InvokedAt, i, false));
             if (isAnswered) lines.Add((operation.CompletedAt, i, true));
@@ -79,11 +82,13 @@ internal sealed class LinearizationSearch
     /// <summary>The number of configurations visited.</summary>
     public int Configurations => _visited.Count;
 
+    /// <summary>The model's state after the operations that are linearized so far.</summary>
     public int State => _state;
 
+    /// <summary>The position of the latest completion at which the search had to backtrack.</summary>
     private int FurthestPosition { get; set; }
 
-    /// <summary>The order that was found.</summary>
+    /// <summary>The indexes of the operations, in the order that was found.</summary>
     public IEnumerable<int> Order => _path.Reverse().Select(step => _operation[step.Place]);
 
     public Verdict Run()
@@ -122,7 +127,7 @@ internal sealed class LinearizationSearch
         _state = nextState;
         _linearizedHash = linearizedHash;
         Unlink(position);
-        if (_completion[position] == 0) return true;
+        if (_completion[position] == Sentinel) return true;
         Unlink(_completion[position]);
         _remainingCompletions--;
         return true;
@@ -133,7 +138,7 @@ internal sealed class LinearizationSearch
     {
         (var position, _state) = _path.Pop();
         _linearizedHash ^= Hash(2 * (ulong)_operation[position]);
-        if (_completion[position] != 0)
+        if (_completion[position] != Sentinel)
         {
             Relink(_completion[position]);
             _remainingCompletions++;

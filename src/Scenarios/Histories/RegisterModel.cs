@@ -15,7 +15,8 @@ public sealed class RegisterModel : ISequentialModel
     // Looked up, never enumerated.
     private readonly Dictionary<string, int> _indexByValue = new(StringComparer.Ordinal);
 
-    // By operation: the value that the register must hold before it (or Any), and holds after it (or Unchanged).
+    // By operation index: the index of the value that the register must hold before the operation (or AnyValue), and
+    // of the value that it holds afterwards (or Unchanged).
     private readonly int[] _requiredValue;
     private readonly int[] _resultingValue;
 
@@ -49,8 +50,8 @@ public sealed class RegisterModel : ISequentialModel
     }
 
     /// <summary>
-    /// Returns true if the operation writes a value that some read or <c>cas</c> requires. Whether any other write took
-    /// effect makes no difference.
+    /// Returns whether an operation without a response must be considered in the search. That is so only if it writes a
+    /// value that some read or <c>cas</c> requires. Whether any other write took effect makes no difference.
     /// </summary>
     public bool CanMatter(int operation) =>
         _resultingValue[operation] != Unchanged && _isRequired[_resultingValue[operation]];
@@ -63,9 +64,13 @@ public sealed class RegisterModel : ISequentialModel
         if (operation.Function == "write") return (AnyValue, InternValue(argument));
         if (argument is HistoryValue.Many { Items: [var expected, var replacement] } && operation.Function == "cas")
             return (InternValue(expected), InternValue(replacement));
-        return (operation is { IsOk: true, Completion: { } answer } ? InternValue(answer.Value) : AnyValue, Unchanged);
+
+        // A read requires the value that it returned. A read without a response requires nothing.
+        if (operation is { IsOk: true, Completion: { } answer }) return (InternValue(answer.Value), Unchanged);
+        return (AnyValue, Unchanged);
     }
 
+    /// <summary>Returns the index of a value in <c>_values</c>, and adds the value if it is new.</summary>
     private int InternValue(HistoryValue value)
     {
         var text = value.ToString();

@@ -15,8 +15,10 @@ public sealed class SerialHistory
     /// <summary>Records a transaction before it is committed or rolled back.</summary>
     public void Add(ListTransaction transaction) => _transactions.Add(transaction.Value, transaction);
 
+    /// <summary>Records that the transaction that appends this value has committed.</summary>
     public void Committed(string value) => _committed.Add(value);
 
+    /// <summary>Records that the transaction that appends this value was rolled back.</summary>
     public void RolledBack(string value) => _rolledBack.Add(value);
 
     /// <summary>
@@ -26,6 +28,8 @@ public sealed class SerialHistory
     public string? FindAnomaly()
     {
         var committed = FindCommitted();
+
+        // For each key, the longest list that any transaction has read. It shows the order of the key's writers.
         var longestReads = new SortedDictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         foreach (var transaction in committed)
             foreach (var (key, read) in transaction.Reads)
@@ -33,6 +37,8 @@ public sealed class SerialHistory
                 var name = transaction.Value;
                 if (read.FirstOrDefault(_rolledBack.Contains) is { } rolledBackValue)
                     return $"dirty read: {name} has read {rolledBackValue} in '{key}', which was rolled back";
+
+                // Lists only grow, so of any two reads of a key, one must be a prefix of the other.
                 var longest = longestReads.GetValueOrDefault(key, []);
                 var common = Math.Min(longest.Count, read.Count);
                 if (!longest.Take(common).SequenceEqual(read.Take(common)))
@@ -67,6 +73,7 @@ public sealed class SerialHistory
         return all;
     }
 
+    /// <summary>Returns the edges of the dependency graph. A value in a list is also the name of its writer.</summary>
     private static IEnumerable<Dependency> FindDependencies(
         List<ListTransaction> committed, SortedDictionary<string, IReadOnlyList<string>> longestReads)
     {
@@ -79,9 +86,12 @@ public sealed class SerialHistory
             var reader = transaction.Value;
             foreach (var (key, read) in transaction.Reads)
             {
+                // The writer of the last value in the list precedes the reader.
                 if (read.Count > 0) yield return new Dependency(read[^1], reader, key, IsOverwritten: false);
                 var list = longestReads.GetValueOrDefault(key, []);
-                // The reader precedes the writer of the first value that it has not seen.
+
+                // The reader precedes the writer of the first value that it has not seen. If it has seen all values
+                // that anyone has read, it precedes the writers of all unread values.
                 var nextWriters = read.Count < list.Count ? [list[read.Count]] : unread[key].Select(each => each.Value);
                 foreach (var writer in nextWriters)
                     if (writer != reader)
@@ -92,6 +102,7 @@ public sealed class SerialHistory
 
     private static string Describe(IReadOnlyList<Dependency> cycle)
     {
+        // An anti-dependency is an edge from a reader to the transaction that later changed the list.
         var antiDependencyCount = cycle.Count(each => each.IsOverwritten);
         string name;
         if (antiDependencyCount == 0) name = "circular information";

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Watches numbers in the status of the components that testbed slices add, and reports a timeline event whenever one
-/// changes. Works in both the simulator and the lab.
+/// Adds an event to a run's timeline whenever a watched number in a component's status changes, in the simulator or the
+/// lab. Each <c>Telling</c> names a component and one of its numbers, and its <c>Say</c> words a new value as a sentence.
 /// </summary>
 internal sealed class ComponentStatusWatcher(
     IFacts facts, IReadOnlyList<Telling> watchedValues, Action<NodeId?, Happening> report)

@@ -8,9 +8,14 @@ namespace Ocf.Scenarios;
 /// noise.
 /// </summary>
 /// <remarks>
-/// A <see cref="Promise"/> is an invariant. There are two kinds of exemption. Checkers request ordinary ones from the
-/// <see cref="ExemptionLog"/>, which attributes them to its <c>CurrentInvariant</c>. An "excuse" is applied here
-/// instead: it covers a fault that gives the nodes false information which no cluster can detect.
+/// A <see cref="Promise"/> is an invariant. Its checker has three tests, each of which returns a description or null:
+/// <c>Look</c> finds a violation now, <c>Missing</c> finds what recovery still lacks, and <c>Overdue</c> finds what has
+/// been lacking for too long.
+/// <para>
+/// There are two kinds of exemption. Checkers request ordinary ones from the <see cref="ExemptionLog"/>, which
+/// attributes them to its <c>CurrentInvariant</c>. An "excuse" is applied by this class instead: it covers a fault that
+/// gives the nodes false information which no cluster can detect.
+/// </para>
 /// </remarks>
 public sealed class PromiseJudge
 {
@@ -38,12 +43,15 @@ public sealed class PromiseJudge
     // Describes the step that the run's time limit has cut short, if any.
     private string? _unfinishedStepMessage;
 
-    // Since the last fault: the nodes whose boot is awaited, the nodes that have booted, and when the last boot ended.
+    // The nodes whose first boot since the last fault is in progress, and the nodes that have finished that boot.
     private NodeSet _booting;
     private NodeSet _booted;
+
+    // When the last awaited boot ended, counted from the last fault.
     private TimeSpan _lastBootEndedAt;
 
-    // When each checker was last satisfied. A degraded node can cause a new failover long after the last fault.
+    // When each checker was last satisfied, counted from the last fault. A checker can become unsatisfied again,
+    // because a degraded node can cause a new failover long after the last fault.
     private readonly Dictionary<IChecker, TimeSpan> _lastSatisfiedAt = [];
 
     /// <param name="tell">Receives a sentence about each violation.</param>
@@ -67,8 +75,8 @@ public sealed class PromiseJudge
     internal int LivenessFailures { get; private set; }
 
     /// <summary>
-    /// Notes an injected fault under which some invariants cannot hold, and exempts them unless the scenario names
-    /// them. A node may act on a wrong belief later, so the exemption lasts at least until all nodes have settled.
+    /// Activates the excuses that cover an injected fault. A node may act on the false information later, so an excuse
+    /// lasts at least until all nodes have settled.
     /// </summary>
     public void Excuse(Verb fault)
     {
@@ -91,6 +99,7 @@ public sealed class PromiseJudge
 
         foreach (var (invariant, checker, isEnabled) in _checkers)
         {
+            // Judges is the set of aspects on which the checker depends.
             if (!isEnabled || (checker.Judges & changed) == 0) continue;
             _exemptions.CurrentInvariant = invariant.Id;
             if (checker.Look() is { } violationMessage) RecordViolation(invariant, violationMessage);
@@ -107,6 +116,7 @@ public sealed class PromiseJudge
     {
         for (var i = _activeExcuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
         {
+            // The horizon is a time: the cluster has settled after everything that happened before it.
             var haveAllSettled = _activeExcuses[i].Since < _exemptions.Settling.FullyHealthyHorizon;
             if (haveAllSettled && _activeExcuses[i].Excuse.IsRepaired?.Invoke(_truth) == true)
                 _activeExcuses.RemoveAt(i);
@@ -186,6 +196,7 @@ public sealed class PromiseJudge
     /// <summary>Returns whether invariant L1 is checked and holds only because of an exemption.</summary>
     internal bool IsConvergenceExcused()
     {
+        // Check once with all exemptions denied, and once with them allowed.
         _exemptions.DeniesAll = true;
         var lacksService = IsConvergenceUnsatisfied();
         _exemptions.DeniesAll = false;
@@ -243,7 +254,8 @@ public sealed class PromiseJudge
     private bool UpdateAndCheckBooting()
     {
         var booting = _truth.Booting;
-        _booted |= _booting - booting;
+        var justFinishedBooting = _booting - booting;
+        _booted |= justFinishedBooting;
         _booting = booting - _booted;
         return !_booting.IsEmpty;
     }
@@ -251,9 +263,12 @@ public sealed class PromiseJudge
     private PromiseResult BuildResult(Promise invariant, bool isCutShort)
     {
         var violation = _violations.GetValueOrDefault(invariant.Id);
+
+        // An invariant has no checker if this test environment cannot observe it.
         if (_checkers.Find(each => each.Invariant == invariant).Checker is not { } checker)
             return new PromiseResult(invariant, violation, IsUnknown: true);
-        var missing = violation is null && (isCutShort || _areFaultsOver) ? FindMissingAtEnd(invariant, checker) : null;
+        var isRecoveryExpected = isCutShort || _areFaultsOver;
+        var missing = violation is null && isRecoveryExpected ? FindMissingAtEnd(invariant, checker) : null;
 
         // A run that hit its time limit before the invariant was met has no verdict, unless an excuse covers it.
         var isPending = isCutShort && missing is not null;
@@ -273,6 +288,7 @@ public sealed class PromiseJudge
         };
     }
 
+    /// <summary>Describes what the invariant still lacks at the end of the run, or returns null.</summary>
     private string? FindMissingAtEnd(Promise invariant, IChecker checker)
     {
         if (invariant == ResourcesTestbed.Converges && UpdateAndCheckBooting())

@@ -16,6 +16,10 @@ public sealed record PromiseResult(Promise Promise, Violation? Violation, bool I
     /// <summary>The parts of the invariant that the test environment lacks the facts to check.</summary>
     internal IReadOnlyList<string> UnjudgedParts { get; init; } = [];
 
+    /// <summary>
+    /// The result as reports show it. Unlike <c>Verdict</c>, it does not count an invariant as held if an exemption was
+    /// needed, a part could not be checked, or the run never put the invariant to the test.
+    /// </summary>
     public Judgement Judgement
     {
         get

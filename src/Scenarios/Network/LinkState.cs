@@ -5,7 +5,10 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// The state of one direction of the link between two nodes: its normal quality, combined with its active faults.
 /// </summary>
-/// <remarks>A packet travels on all networks, so it is lost only if each of them loses it.</remarks>
+/// <remarks>
+/// A cluster may have several redundant networks. A packet is sent on all of them, so it is lost only if each of them
+/// loses it.
+/// </remarks>
 internal sealed class LinkState(LinkQuality defaultQuality, int networks)
 {
     private readonly Probability[] _losses = new Probability[networks];
@@ -35,7 +38,7 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
     /// <summary>For each network, the loss caused by the faults of that network alone.</summary>
     public ReadOnlySpan<Probability> Losses => _losses;
 
-    /// <summary>The loss that is common to all networks.</summary>
+    /// <summary>The loss that is common to all networks: that of <c>Quality</c> before <c>Losses</c> is added.</summary>
     public Probability CommonLoss { get; private set; } = defaultQuality.Loss;
 
     public bool Has(LinkFault fault) => _faults.Contains(fault);
@@ -83,8 +86,8 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
 
         // The probability that a packet is lost on every network.
         var lossOnAllNetworks = _losses.Aggregate(ProbabilityOfBoth);
-        IsHealthy =
-            lossOnAllNetworks == Probability.Never && _faults.TrueForAll(fault => fault.SingleNetworkLoss is not null);
+        var areAllFaultsOnSingleNetworks = _faults.TrueForAll(fault => fault.SingleNetworkLoss is not null);
+        IsHealthy = lossOnAllNetworks == Probability.Never && areAllFaultsOnSingleNetworks;
         CommonLoss = Quality.Loss;
         if (lossOnAllNetworks == Probability.Always)
         {

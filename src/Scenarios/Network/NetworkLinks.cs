@@ -11,15 +11,24 @@ namespace Ocf.Scenarios;
 /// <param name="onChanged">Called whenever a fault is added, removed or changed.</param>
 internal sealed class NetworkLinks(NodeSet allNodes, int width, IReadOnlyList<LinkState> links, Action onChanged)
 {
+    // For each active call of CutRoutes, the nodes that it has disconnected from the routers.
     private readonly List<NodeSet> _withoutRoute = [];
+
+    // The fault of the latest partition, which the next partition replaces.
     private LinkFault? _partition;
+
     public LinkState this[NodeId from, NodeId to] => links[from.Index * width + to.Index];
 
-    /// <summary>The machines without a carrier. A machine has it again as soon as one of its links is healed.</summary>
+    /// <summary>
+    /// The machines whose network cable is pulled, so that they have no carrier. A machine counts as plugged in again as
+    /// soon as one of its outgoing links is healed.
+    /// </summary>
     public NodeSet Unplugged
     {
         get
         {
+            // Begin with all machines, and remove each one that has an outgoing link on which it is not unplugged.
+            // A single node has no links, so it is never unplugged.
             var unplugged = allNodes.Count > 1 ? allNodes : NodeSet.Empty;
             foreach (var from in allNodes)
             foreach (var to in allNodes - from)
@@ -39,7 +48,7 @@ internal sealed class NetworkLinks(NodeSet allNodes, int width, IReadOnlyList<Li
     /// <summary>Returns whether the link between two nodes is healthy in both directions.</summary>
     public bool AreHealthy(NodeId left, NodeId right) => this[left, right].IsHealthy && this[right, left].IsHealthy;
 
-    /// <summary>Whether the routers answer a node, unless its cable is pulled.</summary>
+    /// <summary>Returns whether no fault has disconnected the node from the routers. Ignores pulled cables.</summary>
     public bool HasRoute(NodeId node) => !_withoutRoute.Exists(nodes => nodes.Contains(node));
 
     /// <summary>Disconnects nodes from all routers. Returns an action that undoes this.</summary>

@@ -48,8 +48,10 @@ internal sealed class StepDriver
     /// Whether a step is running or is scheduled to repeat on a timer. Waiting for a condition does not count.
     /// </summary>
     public bool HasActiveSteps =>
-        _steps.Any(step =>
-            step is { ActiveExecutions: > 0 } or { FireCount: > 0, IsDone: false, Step.Repeat.Every: not null });
+        _steps.Any(step => step.ActiveExecutions > 0 || IsRepeatingOnTimer(step));
+
+    private static bool IsRepeatingOnTimer(StepState step) =>
+        step is { FireCount: > 0, IsDone: false, Step.Repeat.Every: not null };
 
     /// <summary>The first step that still waits, and so holds up the rest of the scenario.</summary>
     public Step? BlockingStep =>
@@ -60,6 +62,7 @@ internal sealed class StepDriver
 
     public bool IsDone(int step) => _steps[step].IsDone;
 
+    /// <summary>Schedules the triggers that count from the start of the run, and arms the first step.</summary>
     public void Start()
     {
         foreach (var state in _steps)
@@ -126,11 +129,14 @@ internal sealed class StepDriver
     private void Schedule(StepState state, SpanDistribution delay, Action action) =>
         _stage.Schedule(state.RandomSource.DrawTime(delay), action);
 
+    /// <summary>Performs one repetition of a step, and schedules the next one.</summary>
+    /// <remarks><paramref name="node"/> is the value of <c>$node</c> in the step.</remarks>
     private void Fire(StepState state, NodeId node = default)
     {
         if (state.IsDone || state.IsExpired) return;
         var repeat = state.Step.Repeat;
-        if (repeat is { During: >= 0 } && _steps[repeat.During].IsDone)
+        var hasEnclosingStepEnded = repeat is { During: >= 0 } && _steps[repeat.During].IsDone;
+        if (hasEnclosingStepEnded)
         {
             Finish(state);
             return;
@@ -185,6 +191,7 @@ internal sealed class StepDriver
             return;
         }
 
+        // Without an interval, only a step with a condition and 'once: false' fires again.
         if (state.Step.Trigger.When is not { } condition || repeat.Once)
         {
             state.IsLastExecution = true;

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The JSON schema of <c>cluster.yaml</c> (paper 4.7): the cluster of a scenario, and the keys of real nodes.
+/// The JSON schema of <c>cluster.yaml</c>. It is built from the definition of <c>cluster</c> in the scenario schema.
 /// </summary>
 public static class ClusterFileSchema
 {
@@ -41,8 +41,8 @@ public static class ClusterFileSchema
     }
 
     /// <summary>
-    /// Lets each boolean in the schema also accept strings and integers, because an editor parses most spellings of
-    /// <see cref="YamlScalar.Flag"/> as such.
+    /// Lets each boolean in the schema also accept strings and integers. Ocf reads <c>yes</c>, <c>on</c> or <c>1</c> as
+    /// a boolean (<see cref="YamlScalar.Flag"/>), but an editor parses them as a string or an integer.
     /// </summary>
     private static void AllowBooleanSpellings(JsonNode? node)
     {

@@ -24,14 +24,18 @@ internal static class OptionSchemaWriter
         }
     }
 
+    /// <summary>Writes one table of options into its section of the schema, and returns the section's keys.</summary>
     private static JsonNode Write<TOwner>(JsonNode? resource, OptionTable<TOwner> table)
     {
+        // Options without a section are keys of the resource itself.
         var section = table.Section == "" ? resource : resource?["properties"]?[table.Section];
         var properties = section?["properties"] ?? throw new InvariantViolation($"a resource has no '{table.Section}'");
         foreach (var option in table.Options)
         {
             var schema = CreateTypeSchema(option.Type);
             schema["description"] = option.Description;
+
+            // A default that is derived from other settings has no fixed value to show.
             if (!option.Traits.HasFlag(OptionTraits.DerivedDefault)
                 && ToJsonValue(option.Type, option.GetValue(table.Defaults)) is { } value)
                 schema["default"] = value;
@@ -68,6 +72,7 @@ internal static class OptionSchemaWriter
     /// </summary>
     private static JsonValue? ToJsonValue(OptionType type, object value) => (type, value) switch
     {
+        // An empty text, or zero for a number that must be positive, stands for "not set".
         (TextType, "") or (NumberType { Min: > 0 }, 0) => null,
         (FlagType, bool flag) => JsonValue.Create(flag),
         (_, int number) => JsonValue.Create(number),

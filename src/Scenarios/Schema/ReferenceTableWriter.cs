@@ -6,6 +6,10 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Writes the tables of the scenario reference that are generated from the schema: keys, verbs by family, and values.
 /// </summary>
+/// <remarks>
+/// In this class, <c>owner</c> is the title of the section that is being written, such as "step". <c>path</c> is the
+/// prefix of a nested key within the section, such as "chaos." or "links[].", and is empty at the top level.
+/// </remarks>
 internal sealed class ReferenceTableWriter(JsonElement root, StringBuilder page)
 {
     private static readonly (string Title, VerbFamily Family)[] Families =
@@ -25,6 +29,8 @@ internal sealed class ReferenceTableWriter(JsonElement root, StringBuilder page)
     public void Write()
     {
         WriteSection(RootTitle, root);
+
+        // A definition with keys gets a section of its own. The others are collected for the table "Values".
         var values = new SortedDictionary<string, (string Kind, string Meaning)>(StringComparer.Ordinal);
         while (_describer.TryDequeueDefinition(out var name))
         {
@@ -91,27 +97,35 @@ internal sealed class ReferenceTableWriter(JsonElement root, StringBuilder page)
                 foreach (var key in properties.EnumerateObject())
                     if (shouldInclude(key.Name))
                         WriteKey(subschemaPath, owner, subschema, key.Name, key.Value);
-            // The schema has two key patterns: the extension keys, and the statistics of a limit.
             if (subschema.TryGetProperty("patternProperties", out var patterns))
                 foreach (var pattern in patterns.EnumerateObject())
-                    if (pattern.Name == "^x-")
-                        WriteRow($"`{subschemaPath}x-...`", "anything", _describer.DescribeMeaning(pattern.Value));
-                    else WriteRow($"`{subschemaPath}max`, `min`, `mean`, `p1` to `p99`", "text",
-                        _describer.DescribeMeaning(pattern.Value));
+                    WriteKeyPattern(subschemaPath, pattern.Name, pattern.Value);
         }
+    }
+
+    /// <summary>
+    /// Writes the row for a pattern of keys. The schema has only two: the extension keys, and the statistics of a limit.
+    /// </summary>
+    private void WriteKeyPattern(string path, string pattern, JsonElement element)
+    {
+        var meaning = _describer.DescribeMeaning(element);
+        if (pattern == "^x-") WriteRow($"`{path}x-...`", "anything", meaning);
+        else WriteRow($"`{path}max`, `min`, `mean`, `p1` to `p99`", "text", meaning);
     }
 
     private void WriteKey(string path, string owner, JsonElement definition, string name, JsonElement element)
     {
         var meaning = _describer.DescribeMeaning(element, isVerb: owner == "step" && path == "");
+
+        // "refused" is Ocf's own schema keyword for a key that is not supported yet.
         if (element.TryGetProperty("refused", out _))
         {
             _unsupportedKeys.Add(owner == RootTitle ? path + name : $"{owner}.{path}{name}");
             return;
         }
 
-        WriteRow(
-            $"`{path}{name}`{(IsRequired(definition, name) ? " *" : "")}", _describer.DescribeType(element), meaning);
+        var requiredMark = IsRequired(definition, name) ? " *" : "";
+        WriteRow($"`{path}{name}`{requiredMark}", _describer.DescribeType(element), meaning);
         WriteKeys($"{path}{name}.", owner, element, _ => true);
     }
 
@@ -119,6 +133,8 @@ internal sealed class ReferenceTableWriter(JsonElement root, StringBuilder page)
     private static IEnumerable<(string Path, JsonElement Element)> EnumerateSubschemas(string path, JsonElement element)
     {
         yield return (path, element);
+
+        // For the items of a list, the path "links." becomes "links[].".
         if (element.TryGetProperty("items", out var items))
             foreach (var part in EnumerateSubschemas(path.Length == 0 ? "" : path[..^1] + "[].", items))
                 yield return part;

@@ -89,6 +89,7 @@ public static class ScenarioReference
         page.Append(ConditionsHeader);
         foreach (var usage in StandardTestbed.Testbed.Facts.Select(fact => fact.Usage))
         {
+            // A usage has the form "calls: meaning".
             var parts = usage.Split(": ", 2);
             page.Append($"| {string.Join(", ", FormatCalls(parts[0]))} | {parts[1]} |\n");
         }
@@ -97,25 +98,34 @@ public static class ScenarioReference
     /// <summary>
     /// Splits a usage into its calls and formats each as code. Commas inside parentheses do not separate calls.
     /// </summary>
-    private static IEnumerable<string> FormatCalls(string usage) =>
-        usage.Split("), ").Select(call => call.Contains('(') && !call.EndsWith(')') ? $"`{call})`" : $"`{call}`");
+    private static IEnumerable<string> FormatCalls(string usage) => usage.Split("), ").Select(FormatCall);
+
+    private static string FormatCall(string call)
+    {
+        // Splitting has removed the closing parenthesis of every call but the last.
+        var lacksParenthesis = call.Contains('(') && !call.EndsWith(')');
+        return lacksParenthesis ? $"`{call})`" : $"`{call}`";
+    }
 
     private static void WriteMetrics(StringBuilder page)
     {
         page.Append(MetricsHeader);
         foreach (var metric in StandardTestbed.Testbed.Metrics)
-            page.Append($"| `{metric.Name}` | {(metric.Unit == MetricUnit.Count ? "number" : "time")} | ")
-                .Append($"{metric.Meaning} |\n");
+        {
+            var unit = metric.Unit == MetricUnit.Count ? "number" : "time";
+            page.Append($"| `{metric.Name}` | {unit} | {metric.Meaning} |\n");
+        }
     }
 
     private static void WriteFaultKinds(StringBuilder page)
     {
         page.Append(FaultKindsHeader);
         foreach (var kind in StandardVerbs.All.Faults)
-            page.Append(
-                $"| `{kind.Name}` | {kind.Weight} | {DescribeRequirement(kind.Needs)} | "
-                + $"{(kind.IsSafe ? "yes" : "no")} | ")
+        {
+            var safe = kind.IsSafe ? "yes" : "no";
+            page.Append($"| `{kind.Name}` | {kind.Weight} | {DescribeRequirement(kind.Needs)} | {safe} | ")
                 .Append($"{kind.Meaning} |\n");
+        }
     }
 
     private static string DescribeRequirement(ChaosNeeds needs) => needs switch

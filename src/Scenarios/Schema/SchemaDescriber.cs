@@ -74,6 +74,7 @@ internal sealed class SchemaDescriber(JsonElement root)
             ? $"mapping of names to {DescribeType(each)}"
             : "mapping";
 
+    /// <summary>Formats a default or an example as it would be written in a scenario file.</summary>
     private static string Format(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? value.GetString() ?? "" : FlowYamlFormatter.Format(value);
 

@@ -9,7 +9,10 @@ namespace Ocf.Scenarios;
 /// <summary>Inserts the schema fragment of each verb into the schema of scenario files.</summary>
 internal static class VerbSchemaWriter
 {
-    /// <summary>Returns the schema with its verbs and kinds of fault replaced by the given ones.</summary>
+    /// <summary>
+    /// Returns the schema with its verbs and kinds of fault replaced by the given ones, and with the current options of
+    /// a resource.
+    /// </summary>
     public static string InsertVerbs(string schema, VerbList verbs)
     {
         var root = JsonNode.Parse(schema) ?? throw new InvariantViolation("the schema is empty");
@@ -41,8 +44,9 @@ internal static class VerbSchemaWriter
     }
 
     /// <summary>
-    /// Replaces the verbs in the definition of a step, which must have exactly one. Verbs that are only reserved are
-    /// kept.
+    /// Replaces the verbs in the definition of a step. Each verb appears there twice: as a property, and as an
+    /// alternative <c>{required: [verb]}</c> of <c>oneOf</c>, which makes a step have exactly one verb. Verbs that are
+    /// reserved but not supported yet are kept.
     /// </summary>
     private static void WriteVerbs(JsonNode? step, IReadOnlyList<VerbKind> verbs)
     {

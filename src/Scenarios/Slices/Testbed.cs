@@ -36,8 +36,12 @@ public sealed class Testbed
         Observed =
             slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, FindProbeIndexes);
         Workloads = [.. slices.SelectMany(slice => slice.Workloads)];
+
+        // Features marked as late are applied after all others.
         Features = [.. slices.SelectMany(slice => slice.Features).Concat(Workloads.Select(WorkloadFeature.Create))
             .OrderBy(feature => feature.IsLate)];
+
+        // If several messages have the same tag, the first one gives the name.
         Messages =
         [
             .. from kind in Composition.Kinds.Concat(Components)
@@ -46,6 +50,8 @@ public sealed class Testbed
                select (names.Key, names.First()),
         ];
         for (var i = 0; i < Probes.Count; i++) _probeIndexes.Add(Probes[i], i);
+
+        // Two facts may share a name if only one of them has parameters.
         Names.ThrowIfDuplicate("fact", Facts.Select(fact => $"{fact.Name}/{fact.Parameters.Count > 0}"));
         Names.ThrowIfDuplicate("workload", Workloads.Select(workload => workload.Name));
         Names.ThrowIfDuplicate("metric", Metrics.Select(metric => metric.Name));
@@ -73,6 +79,7 @@ public sealed class Testbed
     /// <summary>The status changes that appear in the timeline of a run.</summary>
     public IReadOnlyList<Telling> Story { get; }
 
+    /// <summary>The coverage points that tests should reach.</summary>
     public IReadOnlyList<Probe> Probes { get; }
 
     /// <summary>The event types that slices observe, each with the indices of the probes that watch it.</summary>
@@ -105,13 +112,18 @@ public sealed class Testbed
         List<Promise>? excused = null;
         for (var i = 0; i < Excuses.Count; i++)
         {
-            if (!Excuses[i].Fault(fault)) continue;
-            // Skip exemptions that depend only on the course of the run, because they are not a property of the fault.
-            if (Excuses[i] is { Where: null, AppliesWhen: not null, IsRepaired: null }) continue;
-            if (Excuses[i].Where is { } appliesTo && (cluster is null || !appliesTo(cluster))) continue;
+            var excuse = Excuses[i];
+            if (!excuse.Fault(fault)) continue;
+
+            // Skip an excuse whose only condition is on the state of the run (AppliesWhen), because the fault alone
+            // does not tell whether it applies.
+            if (excuse is { Where: null, AppliesWhen: not null, IsRepaired: null }) continue;
+
+            // Where limits an excuse to certain clusters.
+            if (excuse.Where is { } appliesTo && (cluster is null || !appliesTo(cluster))) continue;
             foreach (var invariant in AllPromises)
             {
-                if (!Excuses[i].Excuses(invariant)) continue;
+                if (!excuse.Excuses(invariant)) continue;
                 excused ??= [];
                 if (!excused.Contains(invariant)) excused.Add(invariant);
             }

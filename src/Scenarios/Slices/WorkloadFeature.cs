@@ -3,6 +3,10 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// Turns each kind of workload into a feature of the swarm, which adds such clients to a generated scenario.
 /// </summary>
+/// <remarks>
+/// About one in <c>OneIn</c> generated scenarios gets a feature, whose callback then edits the scenario's YAML (the
+/// draft). <c>BusyClients</c> and <c>SlowClients</c> edit nothing themselves. They are flags that the workloads read.
+/// </remarks>
 internal static class WorkloadFeature
 {
     /// <summary>
@@ -20,17 +24,19 @@ internal static class WorkloadFeature
         var isBusy = draft.Has(BusyClients);
         // With more keys than clients, some keys are used on one node only.
         var keys = isBusy ? draft.OneOf("2", "4") : draft.OneOf("1", "2", "4");
+
+        // Only clients that send no fixed command work on keys.
         var extraOptions = kind.Command is null ? $", keys: {keys}" : "";
         if (kind.UsesResource)
         {
-            // Clients of a service need it running. Clients that send commands get a stopped resource, which they
-            // cannot disturb.
+            // Clients with a history use the resource as a service, so it must run. The other clients send commands
+            // about the resource, and get a stopped one, which their commands cannot disturb.
             var role = kind.HasHistory ? "Started" : "Stopped";
             draft.Add("resources", $"id: {id}, agent: 'ocf:heartbeat:Dummy', meta: {{target-role: {role}}}");
             extraOptions += $", via: {id}";
         }
 
-        // The search for a linearization grows exponentially with the clients.
+        // A history is checked for linearizability, whose cost grows exponentially with the number of clients.
         var clients = isBusy && !kind.HasHistory ? draft.OneOf("8", "15") : draft.OneOf("2", "3", "5");
         string thinkTime;
         if (isBusy) thinkTime = "300ms";

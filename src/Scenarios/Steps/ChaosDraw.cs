@@ -16,10 +16,13 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
 {
     public ClusterConfiguration Cluster => cluster;
 
+    /// <summary>The index of a random fence device.</summary>
     public int Device => (int)below(cluster.Fencing.Count);
 
+    /// <summary>The index of a random resource.</summary>
     public int Resource => (int)below(cluster.Resources.Count);
 
+    /// <summary>The index of a random group.</summary>
     public int Group => (int)below(cluster.Groups.Count);
 
     /// <summary>
@@ -53,6 +56,7 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
     /// <summary>One random node, whether it is up or not.</summary>
     public NodeSelector RandomNode => CreateSelector(ChoiceKind.Random);
 
+    /// <summary>Returns a random number between the bounds, both included.</summary>
     public long Between(long least, long most) => least + below(most - least + 1);
 
     public T OneOf<T>(params ReadOnlySpan<T> those) => those[(int)below(those.Length)];
@@ -72,6 +76,7 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
         return span < left ? span : left;
     }
 
+    /// <summary>Returns a random downtime for a node, drawn as by <see cref="Lasts"/>.</summary>
     public SpanDistribution DownFor(int leastMs, int mostMs) => SpanDistribution.Fixed(Lasts(leastMs, mostMs));
 
     /// <summary>
@@ -89,6 +94,7 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
     /// </summary>
     private TimeSpan DrawLogUniformDuration(int minMs, int maxMs)
     {
+        // Count how often the minimum can be doubled without exceeding the maximum.
         var doublings = 0;
         while ((long)minMs << (doublings + 1) <= maxMs) doublings++;
         var lowerMs = (long)minMs << (int)below(doublings + 1);

@@ -26,18 +26,29 @@ public sealed record ChaosKind(
     public bool IsOnRequest { get; init; }
 
     /// <summary>
-    /// Creates a kind for an operator's command. It is generated only on request, so that released scenario files keep
-    /// their mix.
+    /// Creates a kind for an operator's command. A swarm generates it only if its <c>mix</c> names it, so that released
+    /// scenario files go on generating the same faults.
     /// </summary>
-    /// <param name="isUndone">False for a command that leaves nothing to undo.</param>
+    /// <param name="isUndone">
+    /// True if the command is undone after a random time. False for a command that leaves nothing to undo.
+    /// </param>
     internal static ChaosKind ForCommand(
         string name, string meaning, ChaosNeeds needs, Func<Verb, bool> isOfKind, Func<ChaosDraw, Verb> createVerb,
-        bool isUndone = true) =>
-        new(name, $"{meaning} On request only.", Weight: isUndone ? 3 : 1, needs, IsSafe: true, isOfKind,
-            draw => new(createVerb(draw), isUndone ? draw.Lasts(leastMs: 500, mostMs: 20_000) : null))
+        bool isUndone = true)
+    {
+        var weight = isUndone ? 3 : 1;
+        return new(name, $"{meaning} On request only.", weight, needs, IsSafe: true, isOfKind, GenerateCommand)
         {
             IsOnRequest = true,
         };
+
+        ChaosDeed GenerateCommand(ChaosDraw draw)
+        {
+            var verb = createVerb(draw);
+            TimeSpan? undoAfter = isUndone ? draw.Lasts(leastMs: 500, mostMs: 20_000) : null;
+            return new ChaosDeed(verb, undoAfter);
+        }
+    }
 
     public bool CanHappenIn(ClusterConfiguration cluster) => Needs switch
     {
@@ -57,8 +68,11 @@ public sealed record ChaosKind(
 /// <summary>What a cluster must have for a kind of fault to apply.</summary>
 public enum ChaosNeeds
 {
+    /// <summary>Nothing but nodes, so the fault applies to every cluster.</summary>
     Nodes,
     TwoNodes,
+
+    /// <summary>A fence device.</summary>
     Switches,
 
     /// <summary>

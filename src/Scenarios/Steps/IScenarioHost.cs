@@ -42,7 +42,7 @@ internal interface IScenarioHost
 
     /// <summary>Signals that a step starts to execute a verb.</summary>
     /// <param name="onDone">The callback for when the verb ends.</param>
-    /// <returns>That callback, extended with whatever the stage needs to do at that point.</returns>
+    /// <returns>That callback, extended with whatever this host needs to do at that point.</returns>
     Action OnVerbStarting(Verb verb, Step step, Action onDone);
 
     /// <summary>Records how a verb was resolved in this run, before it is executed.</summary>

@@ -53,6 +53,7 @@ internal sealed class NodeSelectorResolver(IScenarioHost stage, RandomSource ran
         return chosen;
     }
 
+    /// <summary>Returns the running coordinator of the first view with quorum, or an empty set.</summary>
     public NodeSet FindCoordinator()
     {
         foreach (var node in _all)

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// One execution of a verb by a step. Resolves the verb's random choices, applies it to the stage, and undoes it when
-/// its duration has passed.
+/// One execution of a verb by a step. Resolves the verb's random choices, applies it to the host (the simulator or the
+/// lab), and undoes it when its duration has passed.
 /// </summary>
 /// <param name="step">The step that the verb belongs to.</param>
 /// <param name="loopNode">The current node inside <c>rolling</c>.</param>
@@ -22,12 +22,12 @@ internal sealed class StepExecution(
 
     public SpanDistribution? Duration => duration;
 
-    /// <summary>Receives each decision of the step, in addition to the stage.</summary>
+    /// <summary>Receives each verb of the step once it is resolved. The host receives it too.</summary>
     private Action<ResolvedVerb>? OnDecision { get; init; }
 
     /// <summary>Executes the verb of a step.</summary>
     /// <param name="onDone">Called when the verb has ended.</param>
-    /// <param name="onDecision">Receives each decision of the step.</param>
+    /// <param name="onDecision">Receives each verb of the step once it is resolved.</param>
     public static void Start(
         IScenarioHost stage, Step step, RandomSource random, NodeId loopNode, Action onDone,
         Action<ResolvedVerb>? onDecision = null) =>
@@ -43,13 +43,15 @@ internal sealed class StepExecution(
         new StepExecution(other, step, random, loopNode: default, duration) { OnDecision = OnDecision }
             .Start(verb, onDone);
 
-    /// <summary>Resolves the verb to concrete verbs, and reports the decision to the stage.</summary>
+    /// <summary>Resolves the verb to concrete verbs, and reports the result to the host.</summary>
     public ResolvedVerb Resolve(Verb verb)
     {
         var resolver = new NodeSelectorResolver(stage, random, loopNode);
         var actions = verb.Resolve(resolver);
         TimeSpan? span = duration is null ? null : random.DrawTime(duration);
         var decision = new ResolvedVerb(verb, actions, span, step, resolver.AffectsNoNode);
+
+        // By default a verb has an effect if it affects some node. The first concrete verb may have its own test.
         if (actions is [var action, ..] && action.HasEffectOn(stage.Facts) is { } hasEffect)
             decision = decision with { HasEffect = hasEffect };
         stage.RecordDecision(decision);
@@ -83,7 +85,10 @@ internal sealed class StepExecution(
     {
         stage.NotifyChanged();
         var onDone = stage.OnVerbStarting(verb, step, () => { });
-        return Execute(Resolve(verb)) + onDone;
+        var undo = Execute(Resolve(verb));
+
+        // The combined delegate undoes the verb, and then tells the host that the verb has ended.
+        return undo + onDone;
     }
 
     /// <summary>Executes the resolved verbs, and returns one delegate that undoes them all.</summary>

@@ -1,6 +1,10 @@
 namespace Ocf.Scenarios;
 
 /// <summary>Parses and validates the steps of a scenario, with their triggers and repetitions.</summary>
+/// <remarks>
+/// <c>Get</c> returns a key's YAML node, and marks the key as known. <c>Finish</c> reports all other keys as unknown.
+/// <c>Mapping.Find</c> looks a key up without marking it. A <c>Span</c> is a duration that may be random.
+/// </remarks>
 internal sealed class StepReader(ScenarioReadContext context)
 {
     /// <summary>Every key that a step can have beside its verb.</summary>
@@ -106,6 +110,8 @@ internal sealed class StepReader(ScenarioReadContext context)
         var at = context.Values.Span(atNode, "'at'");
         var after = context.Values.Span(afterNode, "'after'");
         var when = ConditionBinder.Read(context.Values, whenNode, "'when'", context.Names);
+
+        // 'after' and 'when' may be combined with each other, but not with 'at'.
         if (atNode is not null && (afterNode ?? whenNode) is { } other)
             context.ReportError(
                 other.Place,
@@ -121,7 +127,8 @@ internal sealed class StepReader(ScenarioReadContext context)
                 $"{step.Where} does not say when it runs; give it at, after, when, or during with every");
         var from = ReadWaitBound(step, "from");
         var until = ReadWaitBound(step, "until");
-        // For a fixed or uniform time, First is the earliest value. Without 'until', the comparison is false.
+        // For a fixed or uniform time, First is the earliest value. High is a value that few draws of 'until' exceed.
+        // Without 'until', the comparison is false.
         var beginsAfterEnd =
             from is { Kind: DistributionKind.Fixed or DistributionKind.Uniform } && from.First >= until?.High;
         if (beginsAfterEnd)
@@ -130,6 +137,7 @@ internal sealed class StepReader(ScenarioReadContext context)
         return new Trigger(at, after ?? SpanDistribution.Zero, when) { From = from, Until = until };
     }
 
+    /// <summary>Reads <c>from</c> or <c>until</c>, which limit the wait for <c>when</c>. Null if absent.</summary>
     private SpanDistribution? ReadWaitBound(MappingReader step, string key)
     {
         if (step.Get(key) is not { } node) return null;

@@ -52,20 +52,22 @@ internal sealed class StepWriter
 
     private void AddRepeat(MappingBuilder mapping, Repeat repeat, bool hasCondition)
     {
-        // These are the defaults of StepReader. Null times means no limit, and a negative During means no such step.
+        // A key is left out if it has the default of StepReader. Null times means no limit, and a negative During means
+        // that the step does not repeat during another one.
         var defaultTimes = repeat.Every is null && repeat.Once ? 1 : (int?)null;
         var hasOnlyDefaults = repeat is { Every: null, During: < 0, Once: true } && repeat.Chance == Probability.Always;
         // A repeat with only default values still needs one key, or it would be read back as no repeat. That key is
         // 'once' if the step has a condition, and otherwise 'chance'.
         var mustWriteOnce = hasOnlyDefaults && hasCondition;
         var mustWriteChance = hasOnlyDefaults && !hasCondition;
+        var hasNoDuring = repeat.During < 0;
+        var canOmitOnce = repeat.Once && !mustWriteOnce;
+        var canOmitChance = repeat.Chance == Probability.Always && !mustWriteChance;
         mapping.AddSpan("every", repeat.Every)
             .AddUnless(repeat.Times == defaultTimes, "times", $"{repeat.Times}")
-            .AddUnless(repeat.During < 0, "during", repeat.During < 0 ? "" : _steps[repeat.During].Id)
-            .AddUnless(repeat.Once && !mustWriteOnce, "once", repeat.Once ? "true" : "false")
-            .AddUnless(
-                repeat.Chance == Probability.Always && !mustWriteChance, "chance",
-                PartsText.WritePercent(repeat.Chance));
+            .AddUnless(hasNoDuring, "during", hasNoDuring ? "" : _steps[repeat.During].Id)
+            .AddUnless(canOmitOnce, "once", repeat.Once ? "true" : "false")
+            .AddUnless(canOmitChance, "chance", PartsText.WritePercent(repeat.Chance));
     }
 
     private MappingBuilder AddVerb(MappingBuilder mapping, Step step) =>

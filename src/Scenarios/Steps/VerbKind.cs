@@ -25,7 +25,7 @@ public sealed class VerbKind
     /// <summary>For a verb that requires <c>for</c>, the explanation of that key in the error message.</summary>
     public string ForSays { get; init; } = "";
 
-    /// <summary>The next step in the file waits until this one is done, and not only until it has run.</summary>
+    /// <summary>Whether the next step in the file waits until this one has ended, and not only until it began.</summary>
     public bool HoldsUp { get; init; }
 
     /// <summary>
@@ -49,8 +49,12 @@ public enum VerbFamily
     Network,
     Machines,
     Clocks,
+
+    /// <summary>Disks, power switches and agents.</summary>
     Outside,
     Operator,
+
+    /// <summary>The flow of the run.</summary>
     Course,
 }
 

@@ -28,6 +28,7 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
             return null;
         }
 
+        // At most one verb is left here. The second test only fetches its kind, which is known to exist.
         if (verbEntries is not [var (key, value)] || _verbs.Find(key.Value) is not { } kind)
             return ReportMissingVerb(step);
         var duration = context.Values.Span(step.Get("for"), "'for'");
@@ -37,6 +38,7 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
         return parsedVerb is null ? null : (parsedVerb, reading.Duration);
     }
 
+    /// <summary>Reports each verb that is not supported yet, and returns whether the step has any.</summary>
     private bool RejectUnsupportedVerbs(MappingReader step)
     {
         var hasUnsupportedVerb = false;
@@ -57,6 +59,7 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
     /// </summary>
     private (Verb, SpanDistribution?)? ReportMissingVerb(MappingReader step)
     {
+        // Mark 'for' as known, so that it causes no second error.
         step.Get("for");
         var hasUnknownKey = step.Mapping.Entries.Any(
             entry => !StepReader.Keys.Contains(entry.Key.Value) && !UnsupportedVerbs.Contains(entry.Key.Value));

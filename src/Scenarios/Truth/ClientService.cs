@@ -7,6 +7,10 @@ namespace Ocf.Scenarios;
 /// A service as its clients see it, and the unit for measuring availability: a resource, a group, a clone, or all
 /// replicas of a bundle.
 /// </summary>
+/// <remarks>
+/// A <c>GroupPrefix</c> is the first members of a group, in a given role. A replica has its own members and its
+/// dependencies. A dependency is met if any of its alternatives (<c>AnyOf</c>) runs.
+/// </remarks>
 /// <param name="addresses">The addresses that are placed with it, by which its clients reach it.</param>
 internal sealed class ClientService(
     string id, IReadOnlyList<ServiceReplica> replicas, IReadOnlyList<GroupPrefix> addresses)
@@ -24,9 +28,9 @@ internal sealed class ClientService(
     /// <summary>The service's own groups, everything that they depend on, and its addresses.</summary>
     public IReadOnlyList<GroupPrefix> Parts { get; } =
     [
-        .. replicas.SelectMany(
-            replica => replica.Dependencies.SelectMany(need => need.AnyOf).Prepend(replica.OwnMembers))
-            .Concat(addresses).DistinctBy(part => (part.Group.Index, part.MemberCount, part.Role)),
+        .. replicas.SelectMany(GetReplicaParts)
+            .Concat(addresses)
+            .DistinctBy(part => (part.Group.Index, part.MemberCount, part.Role)),
     ];
 
     /// <summary>
@@ -35,6 +39,7 @@ internal sealed class ClientService(
     /// </summary>
     public bool UsesDlm => _usesDlm ??= KernelDlmModel.IsUsedBy([.. Parts.SelectMany(part => part.Members)]);
 
+    /// <summary>Returns the id of the clone or bundle of which the group is an instance, or else the group's id.</summary>
     public static string GetServiceId(ResourceGroup group) => group.Instance?.Owner.Id ?? group.Id;
 
     /// <summary>
@@ -47,4 +52,7 @@ internal sealed class ClientService(
 
         bool IsEnabled(GroupPrefix part) => truth.IsWanted(part.Group.Index);
     }
+
+    private static IEnumerable<GroupPrefix> GetReplicaParts(ServiceReplica replica) =>
+        replica.Dependencies.SelectMany(need => need.AnyOf).Prepend(replica.OwnMembers);
 }

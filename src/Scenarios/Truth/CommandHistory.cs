@@ -4,13 +4,14 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Tracks the operator commands and configuration edits that justify stopping a group or moving it back. A lasting
-/// command, such as a standby, counts while it is in force. After that it counts like any other command, until the
-/// cluster has settled.
+/// Tracks the operator commands and configuration edits that justify stopping a group or moving it back, so that the
+/// checkers do not report such a stop as a violation. A lasting command, such as a standby, counts while it is in
+/// force. Once it has ended, it still counts as "recent" until the cluster has settled, as any brief command does.
 /// </summary>
 /// <remarks>
-/// In each <c>RecentCauseTracker</c>, <c>Active</c> has the nodes to which a command applies now, and <c>Nodes</c>
-/// also those to which it recently did. <c>Mark</c> adds nodes as recent only. A time of -1 means never.
+/// Each <c>RecentCauseTracker</c> holds two sets of nodes. <c>Active</c> has the nodes to which a command applies now.
+/// <c>Nodes</c> has those too, plus the nodes to which a command applied recently. <c>Mark</c> makes nodes recent
+/// without making them active. A time of -1 means never.
 /// </remarks>
 internal sealed class CommandHistory(SettlingTracker settling)
 {
@@ -20,6 +21,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     /// </summary>
     private static readonly TimeSpan DiskSpaceReactionTime = TimeSpan.FromMinutes(1);
 
+    // The commands about each group, by group index.
     private readonly List<GroupCommands> _groups = [];
     private readonly RecentCauseTracker _standby = new(settling);
     private readonly RecentCauseTracker _locked = new(settling);
@@ -132,7 +134,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
                 break;
             case OperatorAction.Ban:
                 commands.Banned.SetActive(commands.Banned.Active + node);
-                // A ban with a lifetime is not kept in force. It counts only as a recent command.
+                // A ban with a lifetime is deactivated again at once, which leaves the node marked as recent. When the
+                // ban expires, RemoveExpiredCommands therefore has no ban to lift.
                 if (expiresAt != 0) commands.Banned.SetActive(commands.Banned.Active - node);
                 break;
             case OperatorAction.Move:
@@ -197,6 +200,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
 
     private void RemoveCompletedLeaves(IExactTruth truth)
     {
+        // A leave is complete once the node is down, or runs a new incarnation.
         _pendingLeaves.RemoveAll(each => !truth.IsUp(each.Node) || truth.LifeOf(each.Node) != each.Incarnation);
         _leaving.SetActive(_pendingLeaves.Aggregate(NodeSet.Empty, (all, each) => all + each.Node));
     }
@@ -207,6 +211,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
         {
             var (group, expiresAt) = _expiringCommands[i];
             var (mayBeOver, isOver) = truth.GetExpiryState(group, expiresAt);
+
+            // While it is uncertain whether the command has expired, the group counts as changing.
             if (mayBeOver) GetGroupCommands(group).ChangedAt = settling.Now;
             if (!isOver) continue;
 
@@ -234,7 +240,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
         /// <summary>All nodes except the target of a move or a switchover.</summary>
         public RecentCauseTracker Moved { get; } = new(settling);
 
-        /// <summary>The nodes to which an edit has made the group prefer another node.</summary>
+        /// <summary>The nodes that the group may leave because an edit has made it prefer another node.</summary>
         public RecentCauseTracker Unpreferred { get; } = new(settling);
 
         /// <summary>The date at which the last move expires; zero if it does not.</summary>

@@ -22,11 +22,12 @@ public sealed class ExemptionLog
     internal bool DeniesAll { get; set; }
 
     /// <summary>
-    /// The id of the invariant for which the simulated operator has intervened; null if there is none. That invariant
-    /// no longer gets the exemptions that excuse waiting for an operator.
+    /// The id of the invariant on whose behalf the simulated operator has intervened; null if there is none. Some
+    /// exemptions apply only until an operator acts (<c>AwaitsOperator</c>), and this invariant no longer gets those.
     /// </summary>
     internal string? InvariantServedByOperator { get; set; }
 
+    /// <summary>Tracks when the cluster last settled, after which earlier faults and commands excuse nothing.</summary>
     internal SettlingTracker Settling { get; } = new();
 
     internal CommandHistory Commands => field ??= new CommandHistory(Settling);
@@ -55,6 +56,7 @@ public sealed class ExemptionLog
     /// <returns>False if the exemption is denied, so that the violation must be reported.</returns>
     public bool Grant(Exemption exemption) => GrantTo(CurrentInvariant, exemption);
 
+    /// <summary>Like <see cref="Grant"/>, but for a given invariant.</summary>
     /// <param name="invariant">The invariant's id, or null for every invariant that declares the exemption.</param>
     internal bool GrantTo(string? invariant, Exemption exemption)
     {
@@ -85,8 +87,9 @@ public sealed class ExemptionLog
     {
         if (DeniesAll || exemption.Name == DisabledExemption) return false;
         if (CurrentInvariant is not null && InvariantsWithoutExemptions.Contains(CurrentInvariant)) return false;
-        var hasOperatorCome = InvariantServedByOperator is not null && CurrentInvariant == InvariantServedByOperator;
-        return !(exemption.AwaitsOperator && hasOperatorCome);
+        var hasOperatorIntervened =
+            InvariantServedByOperator is not null && CurrentInvariant == InvariantServedByOperator;
+        return !exemption.AwaitsOperator || !hasOperatorIntervened;
     }
 
     /// <summary>
@@ -104,7 +107,10 @@ public sealed class ExemptionLog
     internal IEnumerable<string> GetUncheckedParts(string invariant) =>
         _uncheckedParts.Where(each => each.Invariant == invariant).Select(each => each.Part);
 
-    /// <summary>Returns the names of the exemptions granted to the invariant, or to all that declare them.</summary>
+    /// <summary>
+    /// Returns the names of the exemptions that were granted to the invariant. One that was granted to no particular
+    /// invariant is included if it is among those that this invariant has <paramref name="declared"/>.
+    /// </summary>
     internal IEnumerable<string> GetGrantedExemptions(string invariant, IReadOnlyList<Exemption> declared) =>
         from each in _granted
         where each.Invariant == invariant || (each.Invariant is null && declared.Contains(each.Exemption))

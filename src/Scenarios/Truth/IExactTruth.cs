@@ -19,7 +19,7 @@ public interface IExactTruth : IProgramTruth
     /// </summary>
     NodeSet UnregisteredOn(int device) => NodeSet.Empty;
 
-    /// <summary>Whether the node has ever tried to read the disk of that poison pill.</summary>
+    /// <summary>Returns whether the node has ever tried to read that poison-pill disk.</summary>
     bool HasRead(int device, NodeId node) => true;
 
     /// <summary>The cluster file that the node has applied last.</summary>
@@ -35,8 +35,8 @@ public interface IExactTruth : IProgramTruth
     TransactionLedger Transactions { get; }
 
     /// <summary>
-    /// For a clone with <c>notify</c>, returns how many changes of its instances were not reported in time to another
-    /// instance.
+    /// For a clone with <c>notify</c>, returns the number of missed notifications: changes of one instance that were
+    /// not reported in time to another instance.
     /// </summary>
     int MissedNews(int resource);
 
@@ -62,7 +62,9 @@ public interface IExactTruth : IProgramTruth
     /// <summary>How many calls were lost in the present incarnation of a node, because clients did not read.</summary>
     int LossesOn(NodeId node);
 
-    /// <summary>How many branches are prepared in the store of a node; zero while it is down.</summary>
+    /// <summary>
+    /// Returns how many branches of distributed transactions are prepared in the node's store; zero while it is down.
+    /// </summary>
     int PreparedOn(NodeId node);
 
     /// <summary>The keys of all commands that were reported to their clients as done.</summary>
@@ -78,7 +80,7 @@ public interface IExactTruth : IProgramTruth
     IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) => null;
 
     /// <summary>
-    /// Returns whether the last command enables the group, but an earlier one may still take effect after it.
+    /// Returns whether the last command enables the group, but an earlier <c>disable</c> may still take effect after it.
     /// </summary>
     bool IsWantedInDoubt(int group) => false;
 
@@ -104,7 +106,7 @@ public interface IExactTruth : IProgramTruth
     /// <summary>Whether failures ban the resource from the node: a fatal one, or as many as its threshold.</summary>
     bool IsBarred(int resource, NodeId node) => MayRun(resource, node) != true;
 
-    /// <summary>Whether a fault of its agent is in force on some node.</summary>
+    /// <summary>Returns whether a fault of the resource's agent is in force on some node.</summary>
     bool IsAgentBroken(int resource) => false;
 
     /// <summary>
@@ -113,12 +115,13 @@ public interface IExactTruth : IProgramTruth
     /// </summary>
     internal bool IsAnyAgentBroken() => Enumerable.Range(0, ResourceCount).Any(IsAgentBroken);
 
-    /// <summary>Whether a stop has ever failed there.</summary>
+    /// <summary>Returns whether the stop of a resource has ever failed on the node.</summary>
     bool HasFailedStop(NodeId node) => HasFailedAction(node);
 
     /// <summary>
-    /// Returns the last time at which the link between the two was faulty, and the only sign that
-    /// <paramref name="peer"/> was to blame was a loss below 50 % on its other links. Null if that never happened.
+    /// Returns the last time at which it was hard to tell which end of a faulty link was to blame. That is so if the
+    /// link between the two nodes was faulty, and the only evidence against <paramref name="peer"/> was a packet loss
+    /// below 50 % on the peer's other links. Null if that never happened.
     /// </summary>
     long? LookedAlikeAt(NodeId node, NodeId peer) => null;
 
@@ -137,8 +140,9 @@ public interface IExactTruth : IProgramTruth
     long? SoundSince(NodeId node);
 
     /// <summary>
-    /// Returns since when the node has been sound, with links to a majority that are at least as good as their own.
-    /// Null if that does not hold now.
+    /// Returns since when the node has been sound (see <see cref="SoundSince"/>) and well connected. It is well
+    /// connected if its links to a majority of the nodes are at least as good as the links of those nodes. Null if that
+    /// does not hold now.
     /// </summary>
     long? WellSince(NodeId node);
 
@@ -151,8 +155,8 @@ public interface IExactTruth : IProgramTruth
     /// <summary>Returns whether an action of a resource agent has failed on the node.</summary>
     bool HasFailedAction(NodeId node);
 
-    // A node must answer if it is sound and well connected, or in a quorate view that no fault affects. The latter does
-    // not count while two-node may be in force.
+    // A node must answer its clients in two cases: if it is sound and well connected, or if it is in a quorate view that
+    // no fault affects. The second case does not count while the quorum rule two-node may be in force.
     bool IProgramTruth.OwesAnswers(NodeId node) =>
         WellSince(node) is not null
         || (Exemptions.Quorums.ExpectedWinners is { MayBeTwoNode: false } oracle

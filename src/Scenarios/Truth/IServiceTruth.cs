@@ -17,7 +17,7 @@ internal interface IServiceTruth : IExactTruth
     /// </summary>
     IReadOnlyList<StartedAction> NewlyStartedActions { get; }
 
-    /// <summary>The promotions of resources with data since the checkers last looked.</summary>
+    /// <summary>The promotions of resources with data since the checkers last ran.</summary>
     IReadOnlyList<DataPromotion> NewlyPromoted { get; }
 
     /// <summary>The first configuration, and each one that an operator has applied since.</summary>
@@ -40,10 +40,10 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>All that the steps of the scenario have done so far, in order.</summary>
     IReadOnlyList<InjectedFault> InjectedFaults { get; }
 
-    /// <summary>Whether a fault of that fence device is in force for a request of one node about another.</summary>
+    /// <summary>Returns whether a fault makes the device fail when the requester asks it to fence the target.</summary>
     bool FailsRequest(int device, NodeId requester, NodeId target);
 
-    /// <summary>The nodes whose daemon knows that no fence device keeps it from its storage.</summary>
+    /// <summary>The nodes whose daemon knows that no fence device cuts the node off from its storage.</summary>
     NodeSet NodesKnownUnfenced { get; }
 
     /// <summary>The nodes whose daemon takes long for each input.</summary>
@@ -60,7 +60,7 @@ internal interface IServiceTruth : IExactTruth
     /// </summary>
     long LastMachineFaultAt { get; }
 
-    /// <summary>Since when some coordinator has wanted that node fenced, without a break; null if none does.</summary>
+    /// <summary>Returns since when, without a break, a coordinator has wanted the node fenced, or null.</summary>
     long? FencingDecidedAt(NodeId target);
 
     /// <summary>Returns the nodes that this node believes to be off.</summary>
@@ -85,7 +85,7 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Whether the driver of that node's watchdog fails each call.</summary>
     bool HasBrokenWatchdog(NodeId node);
 
-    /// <summary>The nodes that no longer have their first disk.</summary>
+    /// <summary>The nodes whose original disk has been replaced.</summary>
     NodeSet ReplacedDisks { get; }
 
     /// <summary>Whether so many disks were replaced that a commit may be on none of the remaining ones.</summary>
@@ -145,10 +145,13 @@ internal interface IDatabaseTruth
     /// <summary>The copies that cannot write because their disk is full.</summary>
     NodeSet OnFullDisks { get; }
 
-    /// <summary>The number of procedures that have completed successfully.</summary>
+    /// <summary>The number of procedures, such as restores and upgrades, that have completed successfully.</summary>
     int CompletedProcedureCount { get; }
 
-    /// <summary>The nodes of a procedure that a primary knows as open, and that waits for no operator.</summary>
+    /// <summary>
+    /// The nodes that take part in a procedure that is unfinished according to a primary, and is not waiting for an
+    /// operator.
+    /// </summary>
     NodeSet NodesInOpenProcedure { get; }
 }
 
@@ -168,7 +171,8 @@ internal sealed record StartedAction(
 }
 
 /// <summary>
-/// A coordinator's request for an action, with the coordinator's view at the time when it first sent the request.
+/// A coordinator's request for an action. <c>From</c> is the coordinator, and <c>At</c> is when it first sent the
+/// request. <c>View</c>, <c>Members</c>, <c>IsQuorate</c> and <c>Remotes</c> describe its view at that time.
 /// </summary>
 /// <param name="Configuration">The configuration that the coordinator had applied.</param>
 internal readonly record struct ActionRequest(

@@ -14,6 +14,8 @@ internal sealed class KernelDlmModel(ITruth truth)
 
     // By observing node: the lost nodes that it knows to be fenced.
     private readonly NodeSet[] _fenced = new NodeSet[NodeSet.Capacity];
+
+    // The nodes that take part in the DLM, including lost ones, which may still hold locks.
     private NodeSet _joined;
 
     public static bool IsClusterFileSystem(KeyValuePair<string, string> parameter) =>
@@ -26,17 +28,18 @@ internal sealed class KernelDlmModel(ITruth truth)
     public static bool IsUsedBy(IReadOnlyList<Resource> resources)
     {
         var fileSystems = resources.Where(each => each.AgentType == "Filesystem").ToList();
-        return fileSystems.Count == 0
-            ? resources.Any(IsDlmDaemon)
-            : fileSystems.Exists(each => each.Parameters.Any(IsClusterFileSystem));
+        if (fileSystems.Count == 0) return resources.Any(IsDlmDaemon);
+        return fileSystems.Exists(each => each.Parameters.Any(IsClusterFileSystem));
     }
 
     /// <summary>
-    /// Updates the set of nodes that have joined the DLM. Only a healthy node can leave it. If no resource runs the
-    /// DLM, all members are assumed to.
+    /// Updates the set of nodes that have joined the DLM. If the cluster has no resource for the DLM daemon, all
+    /// members are assumed to have joined.
     /// </summary>
     public void UpdateJoinedNodes()
     {
+        // A node can leave the DLM only while it responds and has quorum, so all other nodes stay joined. The loop
+        // then adds each node on which the daemon is active now.
         _joined = _dlmDaemons is []
             ? truth.Cluster.MemberNodes
             : _joined.Where(node => !IsResponsive(node) || !truth.Quorate(node));
@@ -50,7 +53,11 @@ internal sealed class KernelDlmModel(ITruth truth)
     public bool GrantsLocksOn(NodeId node)
     {
         var lost = _joined.Where(other => !IsResponsive(other) || (other != node && truth.AreCutForGood(node, other)));
+
+        // Only the simulator sees what this node knows. In the lab, assume that it knows of every completed fencing.
         var knownOff = truth is IServiceTruth exact ? exact.KnownOffOn(node) : lost.Where(truth.Fenced);
+
+        // Remember a fencing for as long as the fenced node stays lost, even if it is powered on again.
         _fenced[node.Index] = (_fenced[node.Index] | knownOff) & lost;
         return _fenced[node.Index] == lost && truth.Quorate(node);
     }

@@ -13,13 +13,15 @@ namespace Ocf.Scenarios;
 /// <remarks>
 /// A lock can carry a value, which its sole writer sets. The clients write growing numbers, so a higher value is a
 /// newer one. A client on a frozen node (<see cref="MayRevokeLate"/>) may not know yet that it has lost its lock, so
-/// its conflicts and outdated grants are exempt.
+/// its conflicts and outdated grants are exempt. So are violations in a two-node cluster without fencing, if the
+/// exemption <c>unfenced-pair</c> applies. In all methods, <c>name</c> is the name of the lock, and <c>program</c>
+/// identifies the client.
 /// </remarks>
 public sealed class LockLedger(ClusterConfiguration cluster)
 {
     private readonly Dictionary<string, LockState> _locks = [];
 
-    // The names of locks with conflicting holders, of which one is on a frozen node.
+    // The names of the locks that have conflicting holders, exempted for now because one holder is on a frozen node.
     private readonly SortedSet<string> _contested = new(StringComparer.Ordinal);
 
     /// <inheritdoc cref="IProgramTruth.MayRevokeLate"/>
@@ -46,6 +48,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
 
     /// <summary>Records and checks the grant of a new lock, or of a conversion to another mode.</summary>
     /// <param name="program">An object that identifies the client.</param>
+    /// <remarks><paramref name="told"/> is the grant that the client received: its mode, token and value.</remarks>
     public void Granted(string name, object program, NodeId node, LockTold told, LockRange? range = null)
     {
         var state = GetOrAddLock(name);
@@ -56,9 +59,10 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         // Writers of other ranges hold other tokens at the same time, and range locks have no value.
         if (range is not null) return;
 
-        // Unless the holder excludes writers, the value may have changed by the time the client receives it.
-        var isValueReliable =
-            !told.Value.IsStale && holder.Rights.ConflictsWith(LockRights.ForMode(LockMode.ProtectedWrite));
+        // The value can be checked only if the holder's mode excludes writers. Otherwise it may have changed by the
+        // time the client receives it.
+        var excludesWriters = holder.Rights.ConflictsWith(LockRights.ForMode(LockMode.ProtectedWrite));
+        var isValueReliable = !told.Value.IsStale && excludesWriters;
         var hasOldToken = holder.Rights.IsSoleWriter && told.Token <= state.LastToken;
         if (MayRevokeLate(node))
         {
@@ -99,6 +103,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     }
 
     /// <summary>Records that a client received confirmation that its value is now visible to others.</summary>
+    /// <remarks>A writer on a frozen node may have lost the lock already, so its value stays unconfirmed.</remarks>
     public void Wrote(string name, long value)
     {
         var state = GetOrAddLock(name);
@@ -113,9 +118,12 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         var state = GetOrAddLock(name);
         if (state.Holders.Find(each => each.Client == program) is not { } holder) return;
         state.Holders.Remove(holder);
+
+        // A holder that ends uncleanly in the middle of a write leaves a value that must not be served as valid.
         var wasUncleanWholeLock = !isClean && holder.Range is null && !MayRevokeLate(holder.Node);
-        // A pending value that is not newer than the stored one has taken effect: another client has read it before
-        // its writer received the confirmation.
+
+        // A pending value counts as unfinished only if it is newer than the stored one. Otherwise it has taken effect:
+        // another client has read it before its writer received the confirmation.
         var mayHaveUnfinishedWrite = holder.Rights.IsSoleWriter || holder.PendingValue > state.Value;
         state.IsValueInvalidated |= wasUncleanWholeLock && mayHaveUnfinishedWrite;
 
@@ -168,6 +176,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         return holder;
     }
 
+    /// <summary>Reverses <see cref="ValueOf"/>. A lock without a value gives zero.</summary>
     private static long DecodeValue(Payload value) =>
         value == default ? 0 : ~BinaryPrimitives.ReadInt64BigEndian(value.Bytes.Span);
 

@@ -6,9 +6,14 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Tracks what has happened to one group since the cluster last settled, so that invariants L2 and L5 can tell whether
-/// a stop or move had a cause.
+/// Tracks what has happened to one group since the cluster last settled, so that invariants L2
+/// (<c>no-needless-fencing</c>) and L5 (<c>no-needless-demotion</c>) can tell whether a stop or move had a cause.
 /// </summary>
+/// <remarks>
+/// A <c>RecentCauseTracker</c> holds the nodes on which a cause is in force, or was since the cluster last settled.
+/// <c>SetActive</c> sets the former, and <c>Mark</c> records a momentary cause. <c>IsRecent</c> tests whether the
+/// cluster has not settled since a time.
+/// </remarks>
 internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
 {
     private readonly SettlingTracker _settling = truth.Exemptions.Settling;
@@ -24,21 +29,25 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
     // The sum of the members' disturbance counts at the last check.
     private int _disturbanceCount;
 
-    // Whether, at the last check, a member had too many instances, or was missing on a node where it may count as
-    // running.
+    // Whether, at the last check, a member had too many instances or a missing one.
     private bool _isBroken;
 
-    // Whether, at the last check, a node with a failure that may still expire had power but no quorum, as during a
-    // restart of its daemon.
+    // Whether, at the last check, a failure could still expire while its node had power but no quorum. That is how a
+    // restart of the node's daemon looks from outside.
     private bool _isExpiryPaused;
 
     // A hash of the results of the date conditions at the last check.
     private int _dateResultsHash;
 
-    // In ticks, and -1 for never: until when the cluster may first notice a disturbance, until when a failure may
-    // expire, and when the result of a date rule last changed.
+    // The times below are in ticks, and -1 means never.
+
+    // The time by which the cluster must have noticed the last disturbance.
     private long _disturbedUntil = -1;
+
+    // The time by which all failures must have expired (failure-timeout).
     private long _expiringUntil = -1;
+
+    // When the result of a date rule last changed.
     private long _dateChangedAt = -1;
 
     /// <summary>The nodes on which the group may have run, or has failed.</summary>
@@ -80,6 +89,8 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
             locations |= resource.MayRunOn | resource.PresentOn;
             disturbances += resource.DisturbanceCount;
             var hasTooManyInstances = resource.PresentOn.Count > member.MaxActive;
+
+            // An instance is missing if a node has started it (MayRunOn), but it does not really run (PresentOn).
             var hasMissingInstance = resource.IsDisturbed && !resource.PresentOn.Contains(resource.MayRunOn);
             isBroken |= hasTooManyInstances || hasMissingInstance;
             if (member.IsPromotable)
@@ -87,12 +98,15 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
             if (resource.NewlyFailedOn.IsEmpty) continue;
             _failedOn.Mark(resource.NewlyFailedOn);
             _expiringUntil = Math.Max(_expiringUntil, truth.Now + member.FailureTimeout.Ticks);
-            // The standby that the failure causes ends when the failure expires, and the node then "arrives" again.
+            // With on-fail=standby, the node is in standby until the failure expires. It then becomes available to
+            // resources again, which NodeChangeTracker calls an arrival.
             if (member.OnFail.Has(OnFail.Standby)) nodes.MarkArrival(resource.NewlyFailedOn, member.FailureTimeout);
         }
 
-        // If an agent has reported a false result, the cluster only finds out at the next monitor.
-        if (disturbances != _disturbanceCount || (_isBroken && !isBroken))
+        // The cluster may notice a change only at the next monitor, for example if an agent has reported a false result.
+        var hasNewDisturbance = disturbances != _disturbanceCount;
+        var hasJustRecovered = _isBroken && !isBroken;
+        if (hasNewDisturbance || hasJustRecovered)
             _disturbedUntil = truth.Now + group.Members.Max(each => GetLongestMonitorInterval(each).Ticks);
         _disturbanceCount = disturbances;
         _isBroken = isBroken;
@@ -123,6 +137,7 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
         truth.ViewOf(node) is { } view
         && !ZoneVotes.FindAllowedNodes(group, view.Nodes, truth.Quorate(node), truth.FileOn(node)).Contains(node));
 
+    /// <summary>Evaluates the group's date conditions by each node's clock, and notes when a result changes.</summary>
     private void UpdateDateRules(ResourceGroup group)
     {
         if (!ReferenceEquals(_datesSource, truth.Cluster))

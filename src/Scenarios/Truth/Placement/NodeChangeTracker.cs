@@ -5,15 +5,17 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Tracks what has happened to the nodes since the cluster last settled, so that invariants L2 and L5 can tell whether
-/// a stop or move had a cause.
+/// Tracks what has happened to the nodes since the cluster last settled, so that invariants L2
+/// (<c>no-needless-fencing</c>) and L5 (<c>no-needless-demotion</c>) can tell whether a stop or move had a cause.
 /// </summary>
 /// <remarks>
-/// A <see cref="RecentCauseTracker"/> has the nodes on which a cause is in force (<c>Active</c>), and those on which it
-/// still counts because the cluster has not settled since (<c>Nodes</c>). A node "arrives" when it becomes available to
-/// resources, which may draw them to it. A node on "probation" was fenced for bad links or a slow processor, and stays
-/// out of the cluster until it has been healthy for a while. A node is "admitted" once it may get resources, which
-/// requires that it can be fenced.
+/// A <see cref="RecentCauseTracker"/> holds two sets. <c>Active</c> has the nodes on which a cause is in force, and
+/// <c>Nodes</c> also those on which it was since the cluster last settled. <c>Mark</c> records a momentary cause.
+/// <para>
+/// A node "arrives" when it becomes available to resources, which may draw them to it. A node on "probation" was fenced
+/// for bad links or a slow processor, and stays out of the cluster until it has been healthy for a while. A node is
+/// "admitted" once it may get resources, which requires that it can be fenced.
+/// </para>
 /// </remarks>
 internal sealed class NodeChangeTracker(IServiceTruth truth)
 {
@@ -22,11 +24,11 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// </summary>
     private const int DegradedHandoverFactor = 11;
 
-    // See MayBeOnProbation.
+    // Probation lasts this many tokens after a fault, doubled for each fencing of the node up to the given limit.
     private const int ProbationTokens = 10;
     private const int MaxProbationDoublings = 11;
 
-    // The period within which repeated fencings make a node unsteady.
+    // A node is "unsteady" if it is fenced repeatedly within this period.
     private static readonly TimeSpan UnsteadyDuration = TimeSpan.FromHours(1);
 
     private readonly RecentCauseTracker _lost = new(truth.Exemptions.Settling);
@@ -87,8 +89,19 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     public NodeSet Unsteady => _unsteady;
 
     /// <summary>Whether a node has recently arrived or left. One that has long been absent does not count.</summary>
-    public bool HasChanged =>
-        !(Arrived | (Lost & Present) | (truth.Exemptions.Commands.NodesToEvacuate & Present)).IsEmpty;
+    public bool HasChanged
+    {
+        get
+        {
+            var arrived = Arrived;
+
+            // Both sets cover the time since the cluster settled, so a node in both was present and is now lost, or
+            // the reverse.
+            var recentlyLost = Lost & Present;
+            var evacuated = truth.Exemptions.Commands.NodesToEvacuate & Present;
+            return !(arrived | recentlyLost | evacuated).IsEmpty;
+        }
+    }
 
     public void Update()
     {
@@ -108,7 +121,9 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
 
             _peers[node.Index] = peers;
             if (truth.Quorate(node) && truth.HasStorage(node)) present += node;
-            if (truth.WellSince(node) is null || truth.IsLetGo(node)) unhealthy += node;
+            var isUnwell = truth.WellSince(node) is null;
+            // IsLetGo means that the node has left, or has permission to leave.
+            if (isUnwell || truth.IsLetGo(node)) unhealthy += node;
             if (UpdateAndCheckUnsteady(node)) unsteady += node;
             TrackUnverifiedStart(node);
         }
@@ -124,6 +139,8 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         TrackLaggingNodes();
         _present.SetActive(present);
         _lost.SetActive((truth.Cluster.AllNodes - present) | unhealthy);
+
+        // With a sick-node-handover of zero, resources never leave a degraded node.
         var handover = truth.Cluster.Properties.SickNodeHandover;
         _degraded.SetActive(handover > TimeSpan.Zero ? unhealthy : NodeSet.Empty, DegradedHandoverFactor * handover);
     }
@@ -138,17 +155,20 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         if (truth.ViewOf(node) is not { } view || !HasWatchdog()) return null;
         var leaving = (view.Nodes - view.Remotes).Where(truth.IsLetGo);
         if (leaving.IsEmpty) return null;
+
+        // A plain watchdog resets its node on the loss of quorum, unlike one that serves a poison pill.
         var hasPlainWatchdog = truth.Cluster.FindWatchdog(node) is { IsPoisonPill: false };
         if (!hasPlainWatchdog) return null;
         return (view.Nodes - leaving - truth.Exemptions.Commands.Leaving).Where(truth.IsWell);
     }
 
+    /// <summary>Records that the nodes may become available at any time within the given period.</summary>
     public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.Mark(nodes, within);
 
     /// <summary>
     /// Marks a node as arrived when its fence device finally confirms its storage access, because it runs nothing until
-    /// then. The answer may come one timeout after the repair. See the scenario
-    /// a-node-gets-its-resource-back-when-its-fence-device-answers.
+    /// then. The answer may come one timeout after the repair. See scenario
+    /// <c>a-node-gets-its-resource-back-when-its-fence-device-answers</c>.
     /// </summary>
     private void TrackStorageAnswers()
     {
@@ -247,13 +267,17 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         _lagging.SetActive(lagging);
     }
 
+    /// <summary>
+    /// Updates the node's count of fencings, and returns whether the node is unsteady. A new fencing marks it as lost.
+    /// </summary>
     private bool UpdateAndCheckUnsteady(NodeId node)
     {
         ref var fenced = ref _fencings[node.Index];
 
         // Waiting for a watchdog is also a fencing attempt, although no device sees it. So with a watchdog, each
         // restart of the node (its incarnation minus one) may have been one.
-        var count = Math.Max(truth.FenceAttempts(node), HasWatchdog() ? truth.LifeOf(node) - 1 : 0);
+        var possibleWatchdogResets = HasWatchdog() ? truth.LifeOf(node) - 1 : 0;
+        var count = Math.Max(truth.FenceAttempts(node), possibleWatchdogResets);
         if (count > fenced.Count)
         {
             _lost.Mark(NodeSet.Of(node));

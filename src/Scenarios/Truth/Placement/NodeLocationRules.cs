@@ -6,8 +6,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Decides on which nodes the scores and the rule-free location constraints allow a group, so that invariant L1 can
-/// require it to run.
+/// Decides on which nodes a group's scores and its location constraints without rules allow it, so that invariant L1
+/// (<c>converges</c>) can require it to run there.
 /// </summary>
 internal static class NodeLocationRules
 {
@@ -17,9 +17,12 @@ internal static class NodeLocationRules
     public static bool IsSimpleLocation(LocationConstraint location, ResourceGroup group) =>
         location is { Node: not null, Role: <= Role.Started } && location.Resources[0] == group.Id;
 
+    /// <summary>Returns whether the group is certainly allowed on the node. Any negative score rules it out.</summary>
     public static bool Allows(ClusterConfiguration cluster, ResourceGroup group, NodeId node)
     {
         var score = group.Scores[node.Index];
+
+        // In a cluster that is not symmetric, a group runs only where a score or a constraint opts it in.
         var isOptedIn = cluster.Properties.SymmetricCluster || score > 0;
         foreach (var location in cluster.Locations)
         {
@@ -28,6 +31,7 @@ internal static class NodeLocationRules
             isOptedIn = true;
         }
 
+        // A node that never probes the group (resource-discovery) must not start it.
         return isOptedIn && score >= 0 && !cluster.UnprobedBy(group).Contains(node);
     }
 

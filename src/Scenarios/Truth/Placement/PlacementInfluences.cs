@@ -11,7 +11,9 @@ internal enum PlacementFactors
 {
     None = 0,
 
-    /// <summary>What <see cref="NamedNodes"/> knows: plain locations, and an opt-in cluster.</summary>
+    /// <summary>
+    /// Location constraints that name one node, and <c>symmetric-cluster: false</c>. See <c>NodeLocationRules</c>.
+    /// </summary>
     NamedNodes = 1,
 
     /// <summary>Rules, roles, node health and colocations by an attribute.</summary>
@@ -35,18 +37,20 @@ internal static class PlacementInfluences
         var properties = cluster.Properties;
         var factors = PlacementFactors.None;
         if (!properties.SymmetricCluster) factors |= PlacementFactors.NamedNodes;
-        foreach (var each in cluster.Locations.Where(each => each.Resources.Any(group.Has)))
-            factors |= NodeLocationRules.IsSimpleLocation(each, group)
-                ? PlacementFactors.NamedNodes
-                : PlacementFactors.Attributes;
-        if (properties.NodeHealthStrategy != NodeHealthStrategy.None
+        foreach (var location in cluster.Locations.Where(each => each.Resources.Any(group.Has)))
+        {
+            var isSimple = NodeLocationRules.IsSimpleLocation(location, group);
+            factors |= isSimple ? PlacementFactors.NamedNodes : PlacementFactors.Attributes;
+        }
+
+        var usesNodeHealth = properties.NodeHealthStrategy != NodeHealthStrategy.None;
+        if (usesNodeHealth
             || cluster.Colocations.Any(each => each.NodeAttribute is not null && group.Has(each.Dependent)))
             factors |= PlacementFactors.Attributes;
         if (cluster.Tickets.Any(each => group.Has(each.Resource))) factors |= PlacementFactors.Ticket;
         if (properties.PlacementStrategy != PlacementStrategy.Default) factors |= PlacementFactors.Load;
-        if (cluster.Colocations.Any(each => group.Has(each.Dependent) || group.Has(each.Primary))
-            || FindPrerequisiteOrders(group, cluster).Any())
-            factors |= PlacementFactors.OtherResources;
+        var isColocated = cluster.Colocations.Any(each => group.Has(each.Dependent) || group.Has(each.Primary));
+        if (isColocated || FindPrerequisiteOrders(group, cluster).Any()) factors |= PlacementFactors.OtherResources;
         return factors;
     }
 
@@ -56,7 +60,8 @@ internal static class PlacementInfluences
         cluster.Orders.Select(ToStartOrder).Where(order => follower.Has(order.Then));
 
     /// <summary>
-    /// Rewrites a symmetrical order of stops, "stop b then stop a", as the equivalent "start a then start b".
+    /// Rewrites a symmetrical order of stops, "stop b then stop a", as the equivalent "start a then start b". Returns
+    /// any other order unchanged, including one between resource sets.
     /// </summary>
     public static OrderConstraint ToStartOrder(OrderConstraint order) =>
         order is { Symmetrical: true, Sets: [], FirstAction: "stop" or "demote", ThenAction: "stop" or "demote" }

@@ -26,10 +26,12 @@ internal readonly record struct ColocationRequirement(InRole Dependent, InRole P
 
 /// <summary>
 /// Translates the groups and the mandatory order and colocation constraints of a cluster file into requirements between
-/// primitive resources. Checkers use this so that they share no code with the planner. It omits orders after one of
-/// several resources, orders between a stop and a start, colocations by attribute or with the unpromoted role, and the
-/// roles of globally unique clones.
+/// primitive resources. Checkers use this so that they share no code with the planner.
 /// </summary>
+/// <remarks>
+/// These are not translated: an order that is met by any one of several resources (<c>Sets</c>), an order between a stop
+/// and a start, a colocation by attribute or with the unpromoted role, and the promoted role of a globally unique clone.
+/// </remarks>
 internal sealed class PlacementRequirements
 {
     private static readonly ConditionalWeakTable<ClusterConfiguration, PlacementRequirements> Cache = [];
@@ -77,11 +79,18 @@ internal sealed class PlacementRequirements
     /// Makes each member of a group depend on the one before it: for starting and, if the group is promotable, for
     /// promotion too.
     /// </summary>
-    private static IEnumerable<OrderRequirement> GetGroupPrerequisites(ResourceGroup group) =>
-        from member in @group.Members.Skip(1)
-        from isPromoted in @group.IsPromotable ? (bool[])[false, true] : [false]
-        select new OrderRequirement(
-            new(member.Index - 1, isPromoted), new(member.Index, isPromoted), IsSymmetrical: true, IsLocal: true);
+    private static IEnumerable<OrderRequirement> GetGroupPrerequisites(ResourceGroup group)
+    {
+        bool[] promotionStates = group.IsPromotable ? [false, true] : [false];
+        foreach (var member in group.Members.Skip(1))
+        foreach (var isPromoted in promotionStates)
+        {
+            // The members of a group have consecutive resource indexes.
+            var previous = new InRole(member.Index - 1, isPromoted);
+            var current = new InRole(member.Index, isPromoted);
+            yield return new OrderRequirement(previous, current, IsSymmetrical: true, IsLocal: true);
+        }
+    }
 
     private IEnumerable<OrderRequirement> TranslateOrder(OrderConstraint order)
     {
@@ -96,13 +105,18 @@ internal sealed class PlacementRequirements
         var later = new InRole(then.Index, order.ThenAction == "promote");
         if (IsUniqueClonePromotion(earlier) || IsUniqueClonePromotion(later)) yield break;
 
-        // The earlier resource must be on the same node if the later one, in any role or in the ordered role, is
-        // colocated with it. The same holds between interleaved clones, unless clone-min or require-all relaxes that.
-        var isColocated = _colocatedPairs.Contains((GetGroupRoleKey(new(then.Index)), GetGroupRoleKey(earlier)))
+        // The earlier resource must run on the same node as the later one in two cases. In the first, the later
+        // resource is colocated with the earlier one, either in any role or in the role that the order names.
+        var laterInAnyRole = new InRole(then.Index);
+        var isColocated = _colocatedPairs.Contains((GetGroupRoleKey(laterInAnyRole), GetGroupRoleKey(earlier)))
             || _colocatedPairs.Contains((GetGroupRoleKey(later), GetGroupRoleKey(earlier)));
+
+        // In the second, both are interleaved clones, and neither clone-min nor require-all: false relaxes the order.
         var isInterleaved =
             first.CloneOptions is { Min: 0 } && then.CloneOptions is { IsInterleaved: true } && order.RequireAll;
         var isLocal = isColocated || isInterleaved;
+
+        // The order needs clone-min instances, but at least one, and no more than can be active.
         var minInstances = Math.Clamp(first.CloneOptions?.Min ?? 1, 1, Math.Max(1, first.MaxActive));
         yield return new OrderRequirement(earlier, later, order.Symmetrical, isLocal, minInstances);
     }
@@ -126,10 +140,14 @@ internal sealed class PlacementRequirements
     private bool IsUniqueClonePromotion(InRole role) =>
         role.IsPromoted && _cluster.Resources[role.Resource].Instance is not null;
 
-    /// <summary>Returns a key that is equal for all members of a group in the same role.</summary>
+    /// <summary>
+    /// Returns a key that is equal for all members of a group in the same role: twice the group's index, plus one for
+    /// the promoted role.
+    /// </summary>
     private int GetGroupRoleKey(InRole role) =>
         2 * _cluster.FindGroupWith(_cluster.Resources[role.Resource].Id) + (role.IsPromoted ? 1 : 0);
 
+    /// <summary>Returns the members of the group with that id, or else the single resource with that id.</summary>
     private IReadOnlyList<Resource> ResolveMembers(string id)
     {
         var group = _cluster.FindGroup(id);

@@ -25,8 +25,12 @@ internal sealed class PlacementRuleEvaluator(
     private const int GraceSeconds = 10;
 
     /// <summary>Returns whether the ticket is not granted; null if the attributes cannot be seen.</summary>
-    public bool? IsTicketMissing(TicketConstraint ticket) =>
-        !attributes?.Contains(new AttributeValue(AttributeName.Ticket(ticket.Ticket), AttributeName.Granted));
+    public bool? IsTicketMissing(TicketConstraint ticket)
+    {
+        if (attributes is null) return null;
+        var grant = new AttributeValue(AttributeName.Ticket(ticket.Ticket), AttributeName.Granted);
+        return !attributes.Contains(grant);
+    }
 
     /// <summary>
     /// Returns whether the group may be forbidden on the node in that role. Any negative score counts, even if another
@@ -54,6 +58,7 @@ internal sealed class PlacementRuleEvaluator(
             each => each.NodeAttribute is not null && group.Has(each.Dependent));
         return isColocatedByAttribute && isForbidden == false ? null : isForbidden;
 
+        // A constraint on the promoted role restricts only promotion. Any other constraint restricts every role.
         bool AppliesToRole(Role constraintRole) => constraintRole != Role.Promoted || role == Role.Promoted;
     }
 
@@ -65,6 +70,7 @@ internal sealed class PlacementRuleEvaluator(
         each.Name.Owner == group.Id
             && PromotionBan.Parse(each.Name, each.Value)?.BansNode(cluster.NameOf(node)) == true);
 
+    /// <summary>Returns whether node health is in use, and a health attribute of the node is not green.</summary>
     private bool? IsUnhealthy(NodeId node) => cluster.Properties.NodeHealthStrategy == NodeHealthStrategy.None
         ? false
         : GetNodeAttributes(node)?.Any(each =>
@@ -97,13 +103,22 @@ internal sealed class PlacementRuleEvaluator(
     /// <summary>Returns whether the date condition holds at that time, or null if it uses an unknown part.</summary>
     public static bool? Evaluate(DateCondition date, long unixSeconds)
     {
-        // A null bound is open. The comparisons are negated because a comparison with null is false.
+        // Without a specification, the condition is a period from Start to End. A null bound is open: comparing with
+        // null gives false, so the negated comparison gives true.
         if (date.Specification is not { } parts) return !(unixSeconds < date.Start) && !(unixSeconds > date.End);
+
+        // A specification gives a range for parts of the date, such as hours 9 to 16. All must match.
         var time = DateTimeOffset.FromUnixTimeSeconds(unixSeconds);
-        return parts.Ranges.Aggregate((bool?)true, (result, each) =>
-            result & (GetDatePart(time, each.Key) is { } part
-                ? part >= each.Value.Least && part <= each.Value.Most
-                : null));
+        bool? result = true;
+        foreach (var range in parts.Ranges)
+        {
+            bool? isInRange = null;
+            if (GetDatePart(time, range.Key) is { } part)
+                isInRange = part >= range.Value.Least && part <= range.Value.Most;
+            result &= isInRange;
+        }
+
+        return result;
     }
 
     private static int? GetDatePart(DateTimeOffset time, string name) => name switch
@@ -133,6 +148,8 @@ internal sealed class PlacementRuleEvaluator(
             : nodeAttributes.FirstOrDefault(each => each.Name.Name == condition.Attribute).Value;
         if (condition.Operation == "defined") return value is not null;
         if (condition.Operation == "not_defined") return value is null;
+
+        // A missing attribute is unequal to every value, and fails all other comparisons.
         if (value is null) return condition.Operation == "ne";
         if (condition.Type == "version" || condition.Source is "param" or "meta") return null;
         if (condition.Operation is "eq" or "ne")

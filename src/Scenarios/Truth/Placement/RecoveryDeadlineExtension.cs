@@ -11,13 +11,16 @@ internal sealed class RecoveryDeadlineExtension(ITruth truth)
     // Recovery may take three waits: for the next monitor, for an action that hangs, and for a retry that hangs too.
     private const int MaxWaitsPerRecovery = 3;
 
+    // One minute after the last check that found nothing overdue, in ticks. Nothing is reported before this time.
     private long _graceDeadline;
 
     /// <summary>
-    /// Returns what is still missing, ignoring groups that have time left. A stop that times out this late gets its
-    /// node fenced, so whatever had recovered until then gets another minute to recover again.
+    /// Returns a description of what is overdue, or null. Groups that have time left are ignored. If a check has found
+    /// nothing overdue, nothing is reported for the next minute. The reason is that a stop may time out this late and
+    /// get its node fenced, and the node's other groups must then recover once more.
     /// </summary>
     /// <param name="sinceLastFault">The time since the last fault.</param>
+    /// <param name="findMissing">Describes what the given groups lack to have recovered, or returns null.</param>
     public string? FindOverdue(TimeSpan sinceLastFault, Func<IEnumerable<ResourceGroup>, string?> findMissing)
     {
         var missing = findMissing(truth.Cluster.Groups.Where(group => !HasTimeLeft(group, sinceLastFault)).ToList());
@@ -29,12 +32,20 @@ internal sealed class RecoveryDeadlineExtension(ITruth truth)
     /// Returns whether the group may still be waiting for slow agents, or for a long timeout or monitor interval of a
     /// resource that a fault has hit.
     /// </summary>
-    private bool HasTimeLeft(ResourceGroup group, TimeSpan sinceLastFault) =>
-        (truth is IExactTruth exact
-            && sinceLastFault <= MaxWaitsPerRecovery * RestartTime.Of(group, truth.Cluster, exact.Agents))
-        || RelatedGroups.Find(group, truth.Cluster).SelectMany(each => each.Members).Any(resource =>
+    private bool HasTimeLeft(ResourceGroup group, TimeSpan sinceLastFault)
+    {
+        // Only the simulator knows how long the agents take to restart the group.
+        if (truth is IExactTruth exact)
+        {
+            var restartTime = RestartTime.Of(group, truth.Cluster, exact.Agents);
+            if (sinceLastFault <= MaxWaitsPerRecovery * restartTime) return true;
+        }
+
+        var relatedResources = RelatedGroups.Find(group, truth.Cluster).SelectMany(each => each.Members);
+        return relatedResources.Any(resource =>
             truth.Resource(resource.Index).IsDisturbed
-                && sinceLastFault <= MaxWaitsPerRecovery * GetConfiguredWaits(resource).Max());
+            && sinceLastFault <= MaxWaitsPerRecovery * GetConfiguredWaits(resource).Max());
+    }
 
     private static TimeSpan[] GetConfiguredWaits(Resource resource) =>
     [

@@ -6,10 +6,10 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Defines where a group "can run" for invariant L1: on the nodes of the working core that are not ruled out by the
-/// configuration, an operator or a failure. A node that cannot arm its watchdog is ruled out, because nothing that it
-/// ran could be recovered. A group that depends on other resources can run only once they do, and they are checked
-/// separately.
+/// Defines where a group "can run" for invariant L1 (<c>converges</c>): on the nodes of the working core that are not
+/// ruled out by the configuration, an operator or a failure. A node that cannot arm its watchdog is ruled out, because
+/// nothing that it ran could be recovered. A group that depends on other resources can run only once those resources
+/// run, and they are checked separately.
 /// </summary>
 /// <remarks>
 /// The working core is the set of healthy, fully connected nodes that should have quorum. <c>MayForbid</c> returns null
@@ -17,13 +17,16 @@ namespace Ocf.Scenarios;
 /// </remarks>
 internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, PlacementRuleEvaluator rules)
 {
-    // The facts that not every test environment has; null without them.
+    // The facts that only the simulator has; null in the lab.
     private readonly IExactTruth? _exact = truth as IExactTruth;
 
+    /// <summary>Returns the nodes on which the group can run now; none if it is not meant to run.</summary>
     public NodeSet FindForGroup(ResourceGroup group)
     {
         // A group also counts if the last command enables it, but an earlier disable may still take effect after that.
         var shouldRun = truth.IsWanted(group.Index) || _exact?.IsWantedInDoubt(group.Index) == true;
+
+        // StartedMembers is the number of members before the first one whose own target-role is Stopped.
         if (!shouldRun || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
         if (IsHeldByMaintenance(group)) return NodeSet.Empty;
         var nodes = FilterByColocations(group, Role.Started, FindAcceptingNodes(group));
@@ -34,9 +37,10 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
             var lacksCloneMin = first.CloneOptions is { } clone && prerequisiteNodes.Count < clone.Min;
             if (lacksCloneMin) return NodeSet.Empty;
-            // If the prerequisite runs nowhere, the group can run nowhere. An interleaved instance needs the other
-            // clone on its own node.
-            if (prerequisiteNodes.IsEmpty || group.CloneOptions is { IsInterleaved: true }) nodes &= prerequisiteNodes;
+            if (prerequisiteNodes.IsEmpty) nodes = NodeSet.Empty;
+
+            // An instance of an interleaved clone needs the prerequisite on its own node.
+            if (group.CloneOptions is { IsInterleaved: true }) nodes &= prerequisiteNodes;
         }
 
         return nodes;
@@ -54,6 +58,8 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     public NodeSet FindForPromotion(ResourceGroup group, NodeSet nodes)
     {
         if (!group.IsPromotable || group.StaysUnpromoted) return NodeSet.Empty;
+
+        // Members start in order, so the whole group runs where its last member does.
         var active = nodes & truth.ActiveOn(group.Members[^1].Index);
         // An outdated copy of a database is rightly not promoted.
         if (truth is IServiceTruth services) active &= services.GetPromotionCandidates(group);
@@ -62,16 +68,21 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     }
 
     /// <summary>Returns the nodes on which a resource that comes first in the order has the required role.</summary>
-    public NodeSet FindPrerequisiteNodes(OrderConstraint order) => order.Firsts.Aggregate(
-        NodeSet.Empty,
-        (all, id) =>
-            all | FindNodesInRole(GetLastMemberId(id), order.FirstAction == "promote" ? Role.Promoted : Role.Started));
+    public NodeSet FindPrerequisiteNodes(OrderConstraint order)
+    {
+        var role = order.FirstAction == "promote" ? Role.Promoted : Role.Started;
+        var nodes = NodeSet.Empty;
+        foreach (var id in order.Firsts) nodes |= FindNodesInRole(GetLastMemberId(id), role);
+        return nodes;
+    }
 
     /// <summary>Returns whether the node has the capacity for the group.</summary>
     /// <param name="countsTowardsLoad">Selects the resources of other groups that count towards the load.</param>
     public bool HasCapacity(NodeId node, ResourceGroup group, Func<Resource, bool> countsTowardsLoad)
     {
         if (truth.Cluster.Properties.PlacementStrategy == PlacementStrategy.Default) return true;
+
+        // Utilization maps a name, such as "cpu", to an amount. A node that does not declare the name has zero.
         var load = truth.Cluster.Resources.Where(each => group.Has(each.Id) || countsTowardsLoad(each))
             .SelectMany(each => each.Utilization).ToLookup(need => need.Key, need => need.Value);
         var capacity = truth.Cluster.Nodes[node.Index].Utilization;
@@ -80,8 +91,8 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     }
 
     /// <summary>
-    /// Returns the members that must run on these nodes. The list ends before the first non-critical member that is
-    /// banned there.
+    /// Returns the members that must run on these nodes. A non-critical member that is banned from one of the nodes may
+    /// stay stopped, and so may all members after it.
     /// </summary>
     public IEnumerable<Resource> GetRequiredMembers(NodeSet nodes, ResourceGroup group) =>
         group.Members.Take(group.StartedMembers).TakeWhile(
@@ -130,6 +141,8 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         {
             var appliesToRole = colocation.DependentRole != Role.Promoted || role == Role.Promoted;
             if (!group.Has(colocation.Dependent) || !appliesToRole) continue;
+
+            // A positive colocation needs the whole other group. A negative one avoids each of its members.
             if (colocation.Score >= Score.Infinity)
                 nodes &= FindNodesInRole(GetLastMemberId(colocation.Primary), colocation.PrimaryRole);
             if (colocation.Score <= Score.MinusInfinity)
@@ -149,6 +162,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         return group >= 0 ? truth.Cluster.Groups[group].Members[^1].Id : id;
     }
 
+    /// <summary>Returns the nodes on which the resource, or any member of the group, with that id has the role.</summary>
     private NodeSet FindNodesInRole(string id, Role role)
     {
         var nodes = NodeSet.Empty;

@@ -14,7 +14,8 @@ namespace Ocf.Scenarios;
 /// <remarks>
 /// A ticket is either granted by an operator, and is then an attribute in the replicated state, or arbitrated, and is
 /// then leased from the arbiters. A node "arrives" when it becomes available to resources. It is "lagging" if it cannot
-/// apply the newest cluster file, and "unsteady" if it was fenced often within an hour.
+/// apply the newest cluster file, and "unsteady" if it was fenced often within an hour. "Recent" means since the cluster
+/// last settled.
 /// </remarks>
 internal sealed class StopCauseTracker(IServiceTruth truth)
 {
@@ -43,8 +44,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         || truth.Cluster.Groups.Any(each => IsChanged(each) || GetGroupTracker(each).HasUnknownDate);
 
     /// <summary>
-    /// The last time at which something happened that may cause a move. A cause with an unknown end counts for as long
-    /// as it lasts.
+    /// The last time at which something happened that may cause a move. While a cause is still going on, such as a
+    /// degraded node, this is the current time.
     /// </summary>
     public long ChangedAt { get; private set; }
 
@@ -61,9 +62,12 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         foreach (var group in _groups) group.Update(Nodes);
         _failedStopNodes.SetActive(FindNodesWithFailedStop());
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
-            if (truth.NewlyRaised[i].Raised is AttributesChanged changed)
-                Apply(changed);
-            else if (truth.NewlyRaised[i].Raised is TicketLeasesChanged leases) Apply(leases);
+        {
+            var raised = truth.NewlyRaised[i].Raised;
+            if (raised is AttributesChanged changed) Apply(changed);
+            else if (raised is TicketLeasesChanged leases) Apply(leases);
+        }
+
         UpdateChangedAt();
     }
 
@@ -83,19 +87,30 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
     /// <summary>
     /// Returns whether the configuration requires fencing the node because of a failure or a lost ticket. A lost ticket
-    /// counts while the resource keeps running, for example during a delay. See the scenario
-    /// a-lost-ticket-has-its-node-fenced-after-a-delay.
+    /// counts while the resource keeps running, for example during a delay. See scenario
+    /// <c>a-lost-ticket-has-its-node-fenced-after-a-delay</c>.
     /// </summary>
-    public bool RequiresFencing(NodeId node) => _failedStopNodes.Nodes.Contains(node)
+    public bool RequiresFencing(NodeId node) =>
+        _failedStopNodes.Nodes.Contains(node)
         || truth.Cluster.Resources.Any(each => FencesOnFailure(each) && HasFailed(each, node))
-        || truth.Cluster.Tickets.Any(each => each.LossPolicy == TicketConstraint.Fences
-            && (WasRevokedRecently(each) || _revokedTickets.Contains(each.Ticket))
-            && _groups[truth.Cluster.FindGroupWith(each.Resource)].RecentLocations.Contains(node));
+        || truth.Cluster.Tickets.Any(each => LostTicketRequiresFencing(each, node));
 
-    /// <summary>Whether all resources may leave the node, because of its failures.</summary>
-    public bool MayBeEvacuated(NodeId node) => (Nodes.Degraded | Nodes.Lagging).Contains(node) || RequiresFencing(node)
-        || (Nodes.Unsteady.Contains(node) && MayCauseMove)
-        || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node));
+    private bool LostTicketRequiresFencing(TicketConstraint ticket, NodeId node)
+    {
+        if (ticket.LossPolicy != TicketConstraint.Fences) return false;
+        var isLost = WasRevokedRecently(ticket) || _revokedTickets.Contains(ticket.Ticket);
+        return isLost && _groups[truth.Cluster.FindGroupWith(ticket.Resource)].RecentLocations.Contains(node);
+    }
+
+    /// <summary>Returns whether all resources may leave the node, because of its failures.</summary>
+    public bool MayBeEvacuated(NodeId node)
+    {
+        if ((Nodes.Degraded | Nodes.Lagging).Contains(node) || RequiresFencing(node)) return true;
+
+        // Resources merely prefer other nodes to an unsteady one, so they leave it only when something else changes.
+        if (Nodes.Unsteady.Contains(node) && MayCauseMove) return true;
+        return truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node));
+    }
 
     /// <summary>Returns whether the cluster has a legitimate reason to stop the group on the node.</summary>
     public bool HasStopCause(ResourceGroup group, NodeId node) =>
@@ -104,15 +119,22 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// <summary>
     /// Returns whether the group may have had to start, stop or move, which affects the placement of other groups.
     /// </summary>
-    public bool MayHaveMoved(ResourceGroup group) => IsChanged(group) || GetGroupTracker(group).HadBannedPrimary
-        || !GetGroupTracker(group).RecentLocations
-            .Where(node => Nodes.Lost.Contains(node) || HasDirectStopCause(group, node)).IsEmpty;
+    public bool MayHaveMoved(ResourceGroup group)
+    {
+        if (IsChanged(group) || GetGroupTracker(group).HadBannedPrimary) return true;
+        var nodesToLeave = GetGroupTracker(group).RecentLocations
+            .Where(node => Nodes.Lost.Contains(node) || HasDirectStopCause(group, node));
+        return !nodesToLeave.IsEmpty;
+    }
 
     /// <summary>
     /// Returns whether a command, an edit, a failure, a ticket or a rule has changed where the group can run.
     /// </summary>
-    public bool IsChanged(ResourceGroup group) => truth.Exemptions.Commands.WasRecentlyChanged(group.Index)
-        || GetGroupTracker(group).IsDisturbed || GetGroupTracker(group).MayHaveExpiredFailure || HasChangedRule(group)
+    public bool IsChanged(ResourceGroup group) =>
+        truth.Exemptions.Commands.WasRecentlyChanged(group.Index)
+        || GetGroupTracker(group).IsDisturbed
+        || GetGroupTracker(group).MayHaveExpiredFailure
+        || HasChangedRule(group)
         || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && IsRecent(_ticketChangedAt, each.Ticket));
 
     private void UpdateChangedAt()
@@ -123,8 +145,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
             hasOngoingCause |=
                 group.MayHaveExpiredFailure || group.HasDateChanged || group.HasUnknownDate || group.IsDisturbed;
         var lastCommandOrFaultAt = Math.Max(truth.Exemptions.Commands.ChangedAt, truth.LastFaultAt);
-        ChangedAt =
-            hasOngoingCause || truth.NewlyInstalled.Count > 0 ? truth.Now : Math.Max(ChangedAt, lastCommandOrFaultAt);
+        var hasNewView = truth.NewlyInstalled.Count > 0;
+        ChangedAt = hasOngoingCause || hasNewView ? truth.Now : Math.Max(ChangedAt, lastCommandOrFaultAt);
     }
 
     /// <summary>Returns whether the group must leave the node, regardless of what other nodes offer.</summary>
@@ -139,8 +161,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
             .Any(each => group.Has(each.Resource) && (WasRevokedRecently(each) || HasExpired(each, node)));
 
     /// <summary>
-    /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may act on that before it
-    /// reports it. See the scenario a-slow-node-stops-a-resource-when-its-lease-ends.
+    /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may stop its resources before
+    /// it reports the expiry. See scenario <c>a-slow-node-stops-a-resource-when-its-lease-ends</c>.
     /// </summary>
     private bool HasExpired(TicketConstraint ticket, NodeId node)
     {
@@ -151,8 +173,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
     /// <summary>
     /// Returns whether the group is stuck half started, because the node does not know whether it has its storage and
-    /// so starts nothing. A group runs only as a whole. See the scenario
-    /// a-half-started-group-leaves-a-node-whose-fence-device-errs.
+    /// so starts nothing. A group runs only as a whole, so its started members are stopped. See scenario
+    /// <c>a-half-started-group-leaves-a-node-whose-fence-device-errs</c>.
     /// </summary>
     private bool IsHalfStarted(ResourceGroup group, NodeId node) => Nodes.StorageUnverified.Contains(node)
         && group.StartedMembers > 1 && !truth.ActiveOn(group.Members[group.StartedMembers - 1].Index).Contains(node);
@@ -169,7 +191,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         var currentScore = Math.Min(ComputeScore(group, node) + group.TotalStickiness, Score.Infinity);
         var candidates = (Nodes.Present - node).Where(other => ComputeScore(group, other) >= currentScore);
 
-        // After a change of the group itself, every candidate is new to it.
+        // Only a node that has just arrived can take the group over. But if the group itself has changed, for example
+        // by a command, then its placement is decided anew, and every candidate counts.
         var newCandidates = IsChanged(group) ? candidates : candidates & Nodes.Arrived;
 
         // Scores are capped at infinity, so there an equal score may win too.
@@ -186,7 +209,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     private void Apply(AttributesChanged changed)
     {
         ChangedAt = truth.Now;
-        // A complete snapshot of the attributes shows a removal only as a missing name, so all count as set now.
+        // IsWhole marks a complete snapshot of the attributes. It does not say which attributes were changed or removed,
+        // so all known attributes count as set now.
         if (changed.IsWhole)
             foreach (var knownName in _attributeSetAt.Keys.ToArray())
                 _attributeSetAt[knownName] = truth.Now;
@@ -199,7 +223,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
         if (changed is not { IsWhole: true, IsCurrent: true }) return;
 
-        // A ticket that the current snapshot lacks counts as revoked, if its group may have run somewhere.
+        // A ticket that an operator grants counts as revoked if the current snapshot lacks it, provided that its group
+        // may have run somewhere.
         foreach (var ticket in truth.Cluster.Tickets
             .Where(each => truth.Cluster.FindArbitratedTicket(each.Ticket) is null))
         {
