@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Adds an event to a run's timeline whenever a watched number in a component's status changes, in the simulator or the
-/// lab. Each <c>Telling</c> names a component and one of its numbers, and its <c>Say</c> words a new value as a sentence.
+/// lab. Each <c>Telling</c> names a component and one of its numbers, and its <c>Say</c> formats a new value.
 /// </summary>
 internal sealed class ComponentStatusWatcher(
     IFacts facts, IReadOnlyList<Telling> watchedValues, Action<NodeId?, Happening> report)

@@ -38,7 +38,7 @@ internal sealed class LinkState(LinkQuality defaultQuality, int networks)
     /// <summary>For each network, the loss caused by the faults of that network alone.</summary>
     public ReadOnlySpan<Probability> Losses => _losses;
 
-    /// <summary>The loss that is common to all networks: that of <c>Quality</c> before <c>Losses</c> is added.</summary>
+    /// <summary>The loss that is common to all networks, without the separate <c>Losses</c> of each.</summary>
     public Probability CommonLoss { get; private set; } = defaultQuality.Loss;
 
     public bool Has(LinkFault fault) => _faults.Contains(fault);

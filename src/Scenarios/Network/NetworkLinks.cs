@@ -20,8 +20,8 @@ internal sealed class NetworkLinks(NodeSet allNodes, int width, IReadOnlyList<Li
     public LinkState this[NodeId from, NodeId to] => links[from.Index * width + to.Index];
 
     /// <summary>
-    /// The machines whose network cable is pulled, so that they have no carrier. A machine counts as plugged in again as
-    /// soon as one of its outgoing links is healed.
+    /// The machines whose network cable is pulled, so that they have no carrier. A machine counts as plugged in again
+    /// as soon as one of its outgoing links is healed.
     /// </summary>
     public NodeSet Unplugged
     {

@@ -104,7 +104,7 @@ internal sealed class ReferenceTableWriter(JsonElement root, StringBuilder page)
     }
 
     /// <summary>
-    /// Writes the row for a pattern of keys. The schema has only two: the extension keys, and the statistics of a limit.
+    /// Writes the row for a pattern of keys. The schema has only two: extension keys, and the statistics of a limit.
     /// </summary>
     private void WriteKeyPattern(string path, string pattern, JsonElement element)
     {

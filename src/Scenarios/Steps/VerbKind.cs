@@ -25,7 +25,7 @@ public sealed class VerbKind
     /// <summary>For a verb that requires <c>for</c>, the explanation of that key in the error message.</summary>
     public string ForSays { get; init; } = "";
 
-    /// <summary>Whether the next step in the file waits until this one has ended, and not only until it began.</summary>
+    /// <summary>Whether the next step waits until this one has ended, and not only until it has begun.</summary>
     public bool HoldsUp { get; init; }
 
     /// <summary>

@@ -39,7 +39,7 @@ internal sealed class ClientService(
     /// </summary>
     public bool UsesDlm => _usesDlm ??= KernelDlmModel.IsUsedBy([.. Parts.SelectMany(part => part.Members)]);
 
-    /// <summary>Returns the id of the clone or bundle of which the group is an instance, or else the group's id.</summary>
+    /// <summary>Returns the id of the clone or bundle that the group is an instance of, or else its own id.</summary>
     public static string GetServiceId(ResourceGroup group) => group.Instance?.Owner.Id ?? group.Id;
 
     /// <summary>

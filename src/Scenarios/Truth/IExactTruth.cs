@@ -80,7 +80,7 @@ public interface IExactTruth : IProgramTruth
     IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) => null;
 
     /// <summary>
-    /// Returns whether the last command enables the group, but an earlier <c>disable</c> may still take effect after it.
+    /// Returns whether the last command enables the group, but an earlier one may still take effect after it.
     /// </summary>
     bool IsWantedInDoubt(int group) => false;
 
@@ -155,8 +155,8 @@ public interface IExactTruth : IProgramTruth
     /// <summary>Returns whether an action of a resource agent has failed on the node.</summary>
     bool HasFailedAction(NodeId node);
 
-    // A node must answer its clients in two cases: if it is sound and well connected, or if it is in a quorate view that
-    // no fault affects. The second case does not count while the quorum rule two-node may be in force.
+    // A node must answer its clients in two cases: if it is sound and well connected, or if it is in a quorate view
+    // that no fault affects. The second case does not count while the quorum rule two-node may be in force.
     bool IProgramTruth.OwesAnswers(NodeId node) =>
         WellSince(node) is not null
         || (Exemptions.Quorums.ExpectedWinners is { MayBeTwoNode: false } oracle

@@ -103,7 +103,7 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
             if (member.OnFail.Has(OnFail.Standby)) nodes.MarkArrival(resource.NewlyFailedOn, member.FailureTimeout);
         }
 
-        // The cluster may notice a change only at the next monitor, for example if an agent has reported a false result.
+        // The cluster may notice a change only at the next monitor, as when an agent has reported a false result.
         var hasNewDisturbance = disturbances != _disturbanceCount;
         var hasJustRecovered = _isBroken && !isBroken;
         if (hasNewDisturbance || hasJustRecovered)

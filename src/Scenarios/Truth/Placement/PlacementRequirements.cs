@@ -29,8 +29,9 @@ internal readonly record struct ColocationRequirement(InRole Dependent, InRole P
 /// primitive resources. Checkers use this so that they share no code with the planner.
 /// </summary>
 /// <remarks>
-/// These are not translated: an order that is met by any one of several resources (<c>Sets</c>), an order between a stop
-/// and a start, a colocation by attribute or with the unpromoted role, and the promoted role of a globally unique clone.
+/// These are not translated: an order that is met by any one of several resources (<c>Sets</c>), an order between a
+/// stop and a start, a colocation by attribute or with the unpromoted role, and the promoted role of a globally unique
+/// clone.
 /// </remarks>
 internal sealed class PlacementRequirements
 {

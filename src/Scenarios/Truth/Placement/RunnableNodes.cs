@@ -162,7 +162,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
         return group >= 0 ? truth.Cluster.Groups[group].Members[^1].Id : id;
     }
 
-    /// <summary>Returns the nodes on which the resource, or any member of the group, with that id has the role.</summary>
+    /// <summary>Returns the nodes on which the named resource, or a member of the named group, has the role.</summary>
     private NodeSet FindNodesInRole(string id, Role role)
     {
         var nodes = NodeSet.Empty;

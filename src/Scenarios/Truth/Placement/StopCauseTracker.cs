@@ -14,8 +14,8 @@ namespace Ocf.Scenarios;
 /// <remarks>
 /// A ticket is either granted by an operator, and is then an attribute in the replicated state, or arbitrated, and is
 /// then leased from the arbiters. A node "arrives" when it becomes available to resources. It is "lagging" if it cannot
-/// apply the newest cluster file, and "unsteady" if it was fenced often within an hour. "Recent" means since the cluster
-/// last settled.
+/// apply the newest cluster file, and "unsteady" if it was fenced often within an hour. "Recent" means since the
+/// cluster last settled.
 /// </remarks>
 internal sealed class StopCauseTracker(IServiceTruth truth)
 {
@@ -161,8 +161,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
             .Any(each => group.Has(each.Resource) && (WasRevokedRecently(each) || HasExpired(each, node)));
 
     /// <summary>
-    /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may stop its resources before
-    /// it reports the expiry. See scenario <c>a-slow-node-stops-a-resource-when-its-lease-ends</c>.
+    /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may stop its resources
+    /// before it reports the expiry. See scenario <c>a-slow-node-stops-a-resource-when-its-lease-ends</c>.
     /// </summary>
     private bool HasExpired(TicketConstraint ticket, NodeId node)
     {
@@ -209,8 +209,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     private void Apply(AttributesChanged changed)
     {
         ChangedAt = truth.Now;
-        // IsWhole marks a complete snapshot of the attributes. It does not say which attributes were changed or removed,
-        // so all known attributes count as set now.
+        // IsWhole marks a complete snapshot of the attributes. It does not say which attributes were changed or
+        // removed, so all known attributes count as set now.
         if (changed.IsWhole)
             foreach (var knownName in _attributeSetAt.Keys.ToArray())
                 _attributeSetAt[knownName] = truth.Now;
@@ -268,8 +268,8 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     private bool WasRevokedRecently(TicketConstraint ticket) => IsRecent(_ticketRevokedAt, ticket.Ticket);
 
     /// <summary>
-    /// Returns whether the resource has failed on the node recently or in its current incarnation. The cluster may be
-    /// unable to react until another node returns.
+    /// Returns whether the resource has failed on the node recently or in the node's current incarnation. An old
+    /// failure counts because the cluster may be unable to react until another node returns.
     /// </summary>
     private bool HasFailed(Resource resource, NodeId node)
     {
