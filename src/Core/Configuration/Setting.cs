@@ -20,10 +20,13 @@ public readonly partial record struct Setting(
     /// <summary>The maximum length of a path or value, in bytes.</summary>
     public const int MaxText = 800;
 
-    /// <summary>The value for a log or the screen of an administrator, which never show a password.</summary>
+    /// <summary>The value as shown in a log or to an administrator: a password or other secret is masked.</summary>
     public string Shown => IsAlertSecret || (IsParameter && Secrets.IsSecret(Name, Value)) ? Secrets.MaskText : Value;
 
-    /// <summary>The value for the status, whose readers may not read the configuration.</summary>
+    /// <summary>
+    /// The value as shown in the status. Readers of the status may lack the right to read the configuration, so every
+    /// parameter is masked unless it is known to be harmless.
+    /// </summary>
     internal string ValueForStatus => IsParameter && !Secrets.IsHarmless(Name, Value) ? Secrets.MaskText : Shown;
 
     private string Name => Path[(Path.LastIndexOf('.') + 1)..];
@@ -33,8 +36,9 @@ public readonly partial record struct Setting(
         || Path.Contains(".agent-environment.", StringComparison.Ordinal);
 
     /// <summary>
-    /// Whether this is an alert's parameter or recipient. These are always masked, because their names do not reveal a
-    /// secret: <c>trap_options</c> holds passwords, and a webhook's URL is itself one.
+    /// Whether this is an alert's parameter or recipient. These are masked whatever their names, because a name does
+    /// not reveal a secret: <c>trap_options</c> holds passwords, and a webhook's URL is itself a secret. The exception
+    /// is a parameter that is read from a file, because its value here is only the path of that file.
     /// </summary>
     private bool IsAlertSecret =>
         Path.Split('.') is ["alerts", _, .., "params" or "recipients", var name] && !ParameterName.IsFromFile(name);

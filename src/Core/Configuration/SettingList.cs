@@ -24,7 +24,7 @@ public sealed class SettingList
     /// </summary>
     private const int MaxLength = 200;
 
-    /// <summary>How many bits of the hash are about settings that are not vital.</summary>
+    /// <summary>How many of the low bits of <see cref="Hash"/> cover the settings that are not vital.</summary>
     private const int NonVitalHashBits = 16;
 
     // The parameters of the 64-bit FNV-1a hash.
@@ -52,6 +52,7 @@ public sealed class SettingList
         foreach (var ticket in configuration.ArbitratedTickets) AddTicket(ticket);
         foreach (var alert in configuration.Alerts) AddAlert(alert);
         _settings.Sort();
+        // Give the two kinds of settings separate bits, so that AgreeOnVital can compare the vital ones alone.
         var vitalBits = ComputeHash(isVital: true) << NonVitalHashBits;
         var nonVitalBits = ComputeHash(isVital: false) >> (64 - NonVitalHashBits);
         Hash = vitalBits | nonVitalBits;
@@ -88,7 +89,7 @@ public sealed class SettingList
         foreach (var setting in _settings)
         {
             while (index < otherSettings.Count && otherSettings[index].CompareTo(setting) < 0) index++;
-            // Several settings may have one path, so a mismatch at this index needs a search among all of them.
+            // Several settings may share a path. If the setting at this index differs, Has searches all of them.
             var isInOther = index < otherSettings.Count && (otherSettings[index] == setting || other.Has(setting));
             if (!isInOther) yield return setting;
         }
@@ -250,7 +251,8 @@ public sealed class SettingList
     {
         var path = $"fencing.{device.Id}";
         AddVital($"{path}.targets", FormatNodeNames(device.Targets));
-        // "cuts" is what the device cuts off. Power is the default, so stating it explicitly is not a vital difference.
+        // "cuts" is what the device cuts off. The default is power. A file that states this default explicitly behaves
+        // like a file that omits it, so the explicit statement is listed as not vital.
         if (device.ConfiguredScope != FencingScope.Power)
             AddVital($"{path}.cuts", device.Cuts.ToString().ToLowerInvariant());
         if (device.ScopeSource == ScopeOrigin.ExplicitPower) AddNonVital($"{path}.cuts", "power");
@@ -305,7 +307,7 @@ public sealed class SettingList
         foreach (var constraint in _configuration.Locations)
         {
             var path = $"constraints.location.{constraint.Id}";
-            // A rule takes its score from a node attribute, or has a fixed one.
+            // A constraint with a single rule uses the rule's score: the name of a node attribute, or else a number.
             var score =
                 constraint.Rules is [var rule] ? rule.ScoreAttribute ?? Format(rule.Score) : Format(constraint.Score);
             AddVital(path, score);
@@ -390,7 +392,10 @@ public sealed class SettingList
         Add(path, ResourceOptions.Watch, watch);
     }
 
-    /// <summary>Adds the options that the table lists for their owner, such as a resource or a clone.</summary>
+    /// <summary>
+    /// Adds a setting for each option in the table that is to be listed for <paramref name="owner"/>, which is the
+    /// resource, group or clone that holds the values.
+    /// </summary>
     private void Add<TOwner>(string path, OptionTable<TOwner> table, TOwner owner)
     {
         foreach (var option in table.Options)

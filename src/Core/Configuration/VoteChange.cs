@@ -44,13 +44,15 @@ public static class VoteChange
         var totalOld = Enumerable.Range(0, nodeCount).Sum(OldVotesOf);
         var totalNew = Enumerable.Range(0, nodeCount).Sum(NewVotesOf);
 
-        // Knapsack: if the nodes still on the old configuration have n old votes, element n is the largest number of
-        // new votes that the remaining nodes can have.
+        // Consider every way to divide the nodes into an old side, which still uses the old configuration, and a new
+        // side. maxNewVotes[n] is the most new votes that the new side can have while the old side has exactly n old
+        // votes. As in the knapsack problem, the table is built by putting one node at a time on either side.
         var maxNewVotes = new int[totalOld + 1];
         Array.Fill(maxNewVotes, Impossible);
         maxNewVotes[0] = 0;
         for (var i = 0; i < nodeCount; i++)
         {
+            // Go downwards, so that the smaller element that is read below does not include node i yet.
             for (var oldVotes = totalOld; oldVotes >= 0; oldVotes--)
             {
                 var ifOnNewSide =

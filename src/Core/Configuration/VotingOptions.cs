@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Configuration;
 
-/// <summary>Which node's half wins an exact tie (paper 4.2.4); names as in votequorum(5).</summary>
+/// <summary>
+/// Selects the tie-breaking node. If the cluster splits into exact halves, the half with that node has quorum (paper
+/// 4.2.4). The names follow votequorum(5).
+/// </summary>
 /// <param name="Nodes">
 /// Names in order of preference, or only <see cref="WitnessOptions.Lowest"/> or <see cref="WitnessOptions.Highest"/>.
 /// </param>
@@ -12,7 +15,7 @@ internal sealed record AutoTieBreakerOptions(IReadOnlyList<string> Nodes)
 
     public static AutoTieBreakerOptions Highest { get; } = new([WitnessOptions.Highest]);
 
-    /// <summary>The tie-breaking node among the candidates; null if a list names none of them.</summary>
+    /// <summary>Returns the most preferred of the candidates; null if <see cref="Nodes"/> names none of them.</summary>
     public NodeId? SelectNode(NodeSet candidates, ClusterConfiguration cluster)
     {
         IEnumerable<NodeId> configured = [.. candidates & cluster.MemberNodes];
@@ -20,6 +23,7 @@ internal sealed record AutoTieBreakerOptions(IReadOnlyList<string> Nodes)
         if (this == Lowest) preferred = configured;
         else if (this == Highest) preferred = configured.Reverse();
         else preferred = Nodes.SelectMany(name => configured.Where(node => cluster.NameOf(node) == name));
+        // The cast makes the result null, and not node 0, if there is no preferred node.
         return preferred.Cast<NodeId?>().FirstOrDefault();
     }
 

@@ -21,7 +21,8 @@ internal abstract record WitnessOptions
     public string TieBreaker { get; init; } = Lowest;
 
     /// <summary>
-    /// The timeout of one request, and how long a claim to the witness's vote waits for competing claims.
+    /// The timeout of one request. It is also how long a partition that asks for the witness's vote waits for the
+    /// requests of competing partitions.
     /// </summary>
     public TimeSpan Timeout { get; init; } = DefaultTimeout;
 

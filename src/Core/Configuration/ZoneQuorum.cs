@@ -37,8 +37,8 @@ internal sealed class ZoneQuorum
     public NodeSet NodesIn(string zone) => _nodesByZone.GetValueOrDefault(zone);
 
     /// <summary>
-    /// Whether the members have quorum in a zone. They must win the zone (a weight of 1), or tie it (a weight of 0) and
-    /// have the cluster's quorum. The tie-break lets a zone of two nodes survive the loss of one.
+    /// Whether the members have quorum in a zone. They must have the zone's majority, or have exactly half of the zone
+    /// and also the cluster's quorum. This tie-break lets a zone of two nodes survive the loss of one.
     /// </summary>
     public bool IsQuorate(string zone, NodeSet members, bool hasClusterQuorum)
     {
@@ -46,7 +46,7 @@ internal sealed class ZoneQuorum
         return ZoneTree.Weigh(_zones, NodesIn(zone), members, _votesOf) >= (hasClusterQuorum ? 0 : 1);
     }
 
-    /// <summary>Whether the group's quorum scope lets it run on that member of the partition.</summary>
+    /// <summary>Whether the group may run on the node: the node is in the group's zone, which has quorum.</summary>
     public bool AllowsGroupOn(ResourceGroup group, NodeId node, NodeSet members, bool hasClusterQuorum) =>
         NodesIn(group.QuorumScope).Contains(node) && IsQuorate(group.QuorumScope, members, hasClusterQuorum);
 }

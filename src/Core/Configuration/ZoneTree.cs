@@ -3,13 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Configuration;
 
 /// <summary>
-/// Hierarchical quorum (paper 4.2.4). A zone is won, lost or tied by the sum of its children: a node counts with its
-/// votes for or against, a zone with one vote for or against, and a tied zone abstains.
+/// Hierarchical quorum (paper 4.2.4). Zones form a tree, with paths such as <c>east/rack1</c>. The members of a
+/// partition win, lose or tie a zone by a vote among the zone's direct children. A child node casts its votes for the
+/// partition if it is a member, and otherwise against. A child zone casts one vote: for if it is won, against if it is
+/// lost, and none if it is tied.
 /// </summary>
 /// <remarks>
-/// The result never gets worse when a node joins, and the absent nodes always get the opposite result. So a set that
-/// wins overlaps every set that wins or ties, as with a plain majority. It may have less than half of all votes,
-/// though.
+/// Two partitions cannot both win. Adding a node never worsens a partition's result, and the nodes outside a partition
+/// get the opposite result. So a set of nodes that wins overlaps every set that wins or ties, as with a plain majority.
+/// Unlike a plain majority, the winner may have less than half of all votes.
 /// </remarks>
 internal static class ZoneTree
 {
@@ -56,8 +58,10 @@ internal static class ZoneTree
         for (var i = 0; i < zones.Count; i++)
         {
             var child = zones[i] & scope;
-            // The zones come largest first, so the ones that are not skipped are the direct children of the scope.
-            if (child == scope || child.IsEmpty || !remaining.Contains(child)) continue;
+            // Only direct children of the scope vote. The zones come largest first, so the nodes of a grandchild have
+            // already left "remaining" together with its parent.
+            var isDirectChild = child != scope && !child.IsEmpty && remaining.Contains(child);
+            if (!isDirectChild) continue;
             zoneBalance += Weigh(zones, child, members, votesOf);
             remaining -= child;
         }

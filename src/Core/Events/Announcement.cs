@@ -5,8 +5,8 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>
-/// The base of component events that <see cref="EventService"/> also publishes to one of the cluster's topics (paper
-/// 4.8.3).
+/// The base of component events that <see cref="EventService"/> also publishes to a topic (paper 4.8.3). A topic is a
+/// named stream of text lines that clients read. It is "open" from when a client creates it until it is removed.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract record TopicNews : Event
@@ -18,8 +18,8 @@ public abstract record TopicNews : Event
 }
 
 /// <summary>
-/// Reports that the topic <see cref="Topics.Nodes"/> was opened or removed. A component that would raise many events
-/// only to have them published there can skip them while the topic is closed.
+/// Reports that the topic <see cref="Topics.Nodes"/> was opened (<paramref name="IsWanted"/> is true) or removed. While
+/// the topic is not open, a component can skip the events that it raises only to have them published there.
 /// </summary>
 public sealed record NodeNewsWanted(bool IsWanted) : Event;
 
@@ -50,7 +50,7 @@ internal sealed record Announcement(string Topic, string Subject, string Text)
     /// <param name="date">In seconds since 1970.</param>
     public StateCommand ToCommand(long date)
     {
-        // A topic that follows a key prefix gets its events from changes of the replicated state, never from here.
+        // A topic with a Follows prefix gets its lines from changes of the replicated state, and never from here.
         Invariant.That(ClusterTopic.Find(Topic) is { Follows: null });
         return new EventHeader(Subject, Publisher: "", Priority: 0, date).ToPublishCommand(Topic, Text);
     }

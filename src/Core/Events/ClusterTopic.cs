@@ -3,12 +3,16 @@ using Ocf.Groups;
 namespace Ocf.Events;
 
 /// <summary>
-/// A topic to which the cluster itself publishes (paper 4.8.3). The list of these topics is the schema registry.
+/// Describes a topic (a named stream of events) to which the cluster itself publishes (paper 4.8.3), and the format of
+/// its events.
 /// </summary>
 /// <param name="When">Describes what causes an event.</param>
 /// <param name="Schema">A regular expression for each line of an event, whose groups name the fields.</param>
 /// <param name="IsSecret">Only administrators read the topic.</param>
-/// <param name="Follows">The key prefix of the replicated state whose changes are published; null for none.</param>
+/// <param name="Follows">
+/// A key prefix of the replicated state: each change under it is published automatically. Null if components publish
+/// the topic's events themselves.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterTopic(
     string Name, string When, string Schema, bool IsSecret = false, string? Follows = null)
@@ -65,7 +69,10 @@ public sealed record ClusterTopic(
 
     public static IReadOnlyList<ClusterTopic> All { get; } = [.. BuiltInTopics];
 
-    /// <summary>The key under which the replicated state keeps the topic.</summary>
+    /// <summary>
+    /// The key under which the replicated state keeps the topic. A secret topic uses its bare name, which lies under
+    /// the prefix of the cluster's internal entries.
+    /// </summary>
     internal string Key { get; } = IsSecret ? Name : Topics.KeyPrefix + Name;
 
     /// <summary>

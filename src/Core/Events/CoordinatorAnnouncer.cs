@@ -8,9 +8,9 @@ namespace Ocf.Events;
 
 /// <summary>
 /// Publishes views, the liveness of nodes and the sizes of process groups to the cluster's topics (paper 4.8.3). Every
-/// member tracks these facts, but only the coordinator publishes them. In each view the coordinator first commits an
-/// empty command as a barrier, then compares the topics with what it knows and publishes what is missing. So the loss
-/// of a coordinator leaves no gap.
+/// member tracks these facts, but only the coordinator publishes them. A lost coordinator may have left some facts
+/// unpublished. So in each view the coordinator first commits an empty command as a barrier, after which its copy of
+/// the topics is complete. It then compares the topics with what it knows, and publishes what is missing.
 /// </summary>
 /// <remarks>
 /// A topic is "open" while it exists in the replicated state, and nothing is published to one that is not. Each event
@@ -22,7 +22,7 @@ namespace Ocf.Events;
 /// </remarks>
 /// <param name="node">This node.</param>
 /// <param name="topics">This node's copy of the topics.</param>
-/// <param name="nodes">Tracks the liveness of the nodes, and words it as announcements.</param>
+/// <param name="nodes">Tracks the liveness of the nodes, and creates the announcements about it.</param>
 internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders topics, NodeAnnouncements nodes)
 {
     private const int MaxRecentViews = 64;
@@ -30,8 +30,8 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     /// <summary>The maximum number of commands in flight, which leaves room for the commands of clients.</summary>
     private const int MaxInFlight = 64;
 
-    // The recent views and the group sizes that this node saw while their topics were open. The coordinator, as the
-    // oldest member, has seen the most.
+    // The recent views and the group sizes that this node saw while their topics were open. The coordinator is the
+    // oldest member, so no other member has seen more of them.
     private readonly List<(ViewId Id, Announcement News)> _recentViews = [];
     private readonly GroupSizes _groupSizes = new();
 
@@ -94,7 +94,7 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         if (IsEventOf(Topics.Groups, entry)) _groupSizes.OnPublished(entry.Value);
         else if (IsEventOf(Topics.Membership, entry)) _lastPublishedView = ParseViewId(entry.Value);
         else if (IsEventOf(Topics.Liveness, entry)) _publishedLiveness[Announcement.KeyOf(entry.Value)] = entry.Value;
-        // The names of removed nodes must not pile up. After clearing, the lines in the topic serve instead.
+        // Keep the lines of removed nodes from piling up. Once cleared, QueueChangedLiveness reads the topic instead.
         if (_publishedLiveness.Count > node.Configuration.AllNodes.Count + Topics.MaxEvents) _publishedLiveness.Clear();
     }
 
@@ -190,14 +190,14 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
     }
 
     /// <summary>
-    /// Queues the members' incarnations if they differ from the last published ones. Unlike views, those of earlier
-    /// views are not published afterwards. In a split pair both halves have quorum, but only one can commit, so this
-    /// node may remember a view that never acted.
+    /// Queues the members' incarnations if they differ from the last published ones. Only the current view counts, and
+    /// earlier views are not caught up on. The reason: when a two-node cluster splits, both nodes have quorum but only
+    /// one can commit, so this node may remember a view that never had any effect.
     /// </summary>
     private void QueueChangedIncarnations(View view)
     {
         Invariant.That(view.Coordinator == node.Self);
-        // Sort by number, not by age, because a view that only changes the coordinator is not a new membership.
+        // Sort by node index, because the view's order by age can change while the members stay the same.
         var incarnations =
             from member in view.Members
             orderby member.Node.Index

@@ -17,7 +17,7 @@ namespace Ocf.Events;
 /// An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.
 /// </param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
-/// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
+/// <param name="Generation">Selects among topics that have had this name; see <see cref="TopicAct.Bind"/>.</param>
 /// <param name="Bytes">A binary payload that the event carries instead of a text.</param>
 /// <param name="Reference">The <see cref="EventTold.Id"/> of an event that this one refers to; zero for none.</param>
 /// <param name="Session">
@@ -44,12 +44,12 @@ public sealed partial record PublishEvent(
 
 /// <summary>A client opens or changes a topic. A <see cref="StateChanged"/> answers it.</summary>
 /// <param name="Cursor">The name under which the cluster remembers how far a reader has come; empty for none.</param>
-/// <param name="Number">The number of an event; absent for the last one that was published.</param>
+/// <param name="Number">The event to which the operation refers; absent for the last one that was published.</param>
 /// <param name="Once">
 /// An id that keeps a retried request from taking effect twice; see <see cref="StateCommand"/>.
 /// </param>
 /// <param name="Patience">The timeout for the answer, at most an hour.</param>
-/// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
+/// <param name="Generation">Selects among topics that have had this name; see <see cref="TopicAct.Bind"/>.</param>
 /// <param name="Session">See <see cref="PublishEvent"/>.</param>
 [Wire(26, 17), Since(2), ReleasedAt(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -94,8 +94,8 @@ public sealed partial record UseTopic(
 public enum TopicAct
 {
     /// <summary>
-    /// Answers with the event number after which to read. If a cursor is named, that is the cursor's position, and a
-    /// new cursor is created.
+    /// Answers with the event number after which to read. If a cursor is named, the answer is the cursor's position. A
+    /// cursor that does not exist yet is created.
     /// </summary>
     Open,
 
@@ -122,7 +122,7 @@ public enum TopicAct
     /// <summary>Gives the name to a new, empty topic, and drops the cursors. Bound clients keep the old one.</summary>
     Unlink,
 
-    /// <summary>Makes the topic if there is none, so that other users than administrators can publish to it.</summary>
+    /// <summary>Creates the topic if it does not exist, so that non-administrators can publish to it.</summary>
     Create,
 }
 

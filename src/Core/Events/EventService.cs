@@ -95,6 +95,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         switch (input.Event)
         {
             case Started started:
+                // The origin was still zero above, so at this point _currentDate is only the reading of the clock.
                 _clockOriginDate = started.Date - _currentDate;
                 break;
             case MirroredEntriesChanged changed:
@@ -282,10 +283,12 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         Invariant.That(IsOpen(announcement.Topic)); // Otherwise the event would open the topic.
         if (announcement.Topic != Topics.Nodes)
         {
+            // Submit the line directly. A ProgramCommand without a call has no client that waits for the result.
             effects.Raise(new ProgramCommand(announcement.ToCommand(_currentDate)));
             return;
         }
 
+        // Lines about this node's parts can come in bursts, so a queue limits how many are submitted at once.
         _nodeTopicQueue ??= new();
         _nodeTopicQueue.Add(announcement.ToCommand(_currentDate), effects);
     }

@@ -3,17 +3,18 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>
-/// Tracks the current size of each process group that has changed, together with the last line published about it. That
-/// line cannot be read back from the topic, which drops old events.
+/// Tracks the current size of each process group that has changed, and the last line that was published about the
+/// group. <c>CoordinatorAnnouncer</c> compares the two to find the sizes that it must still publish. The published line
+/// is remembered here because the topic drops its old events.
 /// </summary>
 internal sealed class GroupSizes
 {
     private const int MaxGroups = 50_000;
 
     /// <summary>
-    /// An entry whose size has been published is forgotten only after this many further group changes. The reason is
-    /// that a group may go from size A to B and back to A. The first line for A then matches the current size, although
-    /// two more lines are still to come.
+    /// A group whose size has been published is forgotten only after this many further changes of any group. Suppose a
+    /// group's size goes 2, 3, 2. Once the first line is published, it matches the current size, although the lines for
+    /// the other two changes are still on their way. The group must still be tracked when they arrive.
     /// </summary>
     private const int RetainedChanges = 3 * Topics.MaxEvents;
 

@@ -72,6 +72,7 @@ internal static class StateChangePublisher
         var isAdministrative = false;
         for (var i = 0; i < state.Changes.Count; i++)
         {
+            // "after" is the entry after the change, or null if the change removed it.
             var (key, _, after, _) = state.Changes[i];
             if (after is not null && ClusterEntry.IsProgressKey(key)) continue;
             keys.Add(new AuditedKey(key, IsRemoved: after is null));
@@ -90,8 +91,8 @@ internal static class StateChangePublisher
     }
 
     /// <summary>
-    /// Audits a change below <see cref="FeatureLevel.AuditRecords"/>, where the audit topic stores it as an ordinary
-    /// event.
+    /// Audits the changes as an ordinary text event of the audit topic. This is used while the protocol level is below
+    /// <see cref="FeatureLevel.AuditRecords"/>.
     /// </summary>
     private static void AuditAsText(StateEditor state, StateAuthor author)
     {
@@ -126,8 +127,8 @@ internal static class StateChangePublisher
     }
 
     /// <summary>
-    /// Publishes the numbers of new revisions, but not the file, which can contain passwords. Revision zero is the file
-    /// before any change, and is skipped.
+    /// Publishes the number of each new revision of the cluster file. The file itself is not published, because it can
+    /// contain passwords. Revision zero is the file before any change, and is skipped.
     /// </summary>
     private static void PublishFileRevisions(StateEditor state, string topicKey, int changeCount, long date)
     {

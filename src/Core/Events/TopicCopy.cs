@@ -7,8 +7,8 @@ namespace Ocf.Events;
 /// <summary>This node's copy of one topic, from which its clients read.</summary>
 /// <remarks>
 /// A topic is a named stream of numbered events in the replicated state. Old events are dropped, so the stored numbers
-/// have gaps. An event is stored as a state entry or, in the audit topic, as either an entry or an audit record. The
-/// answer for an event is made only when it is read, because on most nodes no client reads it.
+/// have gaps. An event is stored as a state entry or, in the audit topic, as either an entry or an audit record. It is
+/// decoded into an <see cref="EventTold"/> only when a client reads it, because on most nodes no client does.
 /// </remarks>
 internal sealed class TopicCopy(ComponentContext context)
 {
@@ -36,13 +36,14 @@ internal sealed class TopicCopy(ComponentContext context)
     /// <summary>Returns at most <paramref name="maxCount"/> of the newest events, oldest first.</summary>
     public IEnumerable<EventTold> GetNewest(int maxCount)
     {
+        // Skip the entries that are too old to be among the newest, but let TakeLast count the audit records too.
         var startAfter = maxCount < Events.Count ? Events.GetKeyAtIndex(Events.Count - maxCount - 1) : 0;
         return EnumerateAfter(startAfter).TakeLast(maxCount).Select(stored => ToAnswer(stored, HeaderOf(stored)));
     }
 
     /// <summary>
-    /// Returns the matching events after a client's position, up to the next gap, and the number of events lost before
-    /// them. There may be none of either.
+    /// Returns the events after the client's position (<paramref name="place"/>) that pass its filters, and how many
+    /// events were dropped before them. The answer ends at the next gap in the numbers, and may be empty.
     /// </summary>
     public EventsTold ReadNext(ReadEvents read, TopicPlace place)
     {

@@ -11,9 +11,11 @@ namespace Ocf.Events;
 /// </summary>
 /// <remarks>
 /// A topic is a named stream of numbered events. Its head is the entry under its own key, which holds its counters. A
-/// cursor is a reader's position, stored under a name. Unlinking a topic gives its name to a new generation, while
-/// clients that are bound to the old generation go on using that one. Some of the cluster's own topics have a reserve:
-/// bytes of the state that other entries cannot use. Priority zero is the highest.
+/// cursor is a reader's position, stored under a name. Priority zero is the highest, so a greater number is lower.
+/// <para>
+/// Unlinking a topic gives its name to a new generation, while clients that are bound to the old generation go on using
+/// the old one. Some of the cluster's own topics have a reserve: bytes of the state that other entries cannot use.
+/// </para>
 /// </remarks>
 internal sealed class TopicLog
 {
@@ -77,9 +79,11 @@ internal sealed class TopicLog
         var hasReserve = _state.GetFreeReserveBytes(_topicKey) is not null;
         var mayBeRefused = !isChangeRecord && !header.IsLasting && !hasReserve;
         if (bytes > _state.FreeBytes && mayBeRefused) return new StateResult(StateOutcome.Full, Revision: 0);
-        // Evict until the new text fits and half of the state stays free. If other topics have already left less than
-        // half free, evict only as much as the new text needs: this topic then stops growing, but keeps most events.
-        var requiredRoom = Math.Min(StateLimits.Total / 2, _state.FreeBytes) + bytes - CallOverheadBytes;
+        // Evict until half of the state would stay free after the new text is stored. If less than half is free
+        // already, only preserve what is free now. This topic then stops growing, but keeps most of its events.
+        var freeBytesToPreserve = Math.Min(StateLimits.Total / 2, _state.FreeBytes);
+        var textBytes = bytes - CallOverheadBytes;
+        var requiredRoom = freeBytesToPreserve + textBytes;
         Evict(header, bytes, requiredRoom, isChangeRecord);
 
         _countByPriority[header.Priority]++;
@@ -172,7 +176,7 @@ internal sealed class TopicLog
             if (!isTopicFull && _state.FreeBytes >= requiredRoom) break;
             // A reserve that can hold the new event makes the state's free room irrelevant.
             if (!isTopicFull && _state.GetFreeReserveBytes(_topicKey) >= bytes) break;
-            // A topic keeps a minimum number of lasting events, however full the state is.
+            // Do not evict below the minimum number of lasting events (LastingEvent.Kept), however full the state is.
             if (header.IsLasting && count < LastingEvent.Kept) break;
             var lowestPriority = Array.FindLastIndex(_countByPriority, stored => stored > 0);
             var areAllEventsMoreImportant = lowestPriority < header.Priority;

@@ -3,23 +3,26 @@ using Ocf.Groups;
 namespace Ocf.Events;
 
 /// <summary>
-/// The procedure of the replicated state that owns the topics' keys, and passes each call to the topic's
-/// <see cref="TopicLog"/>.
+/// Handles the commands for topics (named streams of events) in the replicated state. The state passes each call on a
+/// topic's key to this procedure, which applies it through the topic's <see cref="TopicLog"/>.
 /// </summary>
 internal sealed class TopicProcedure : StateProcedure
 {
+    /// <summary>True, because the event service keeps a copy of the topics' entries for its readers.</summary>
     internal override bool IsMirrored => true;
 
+    /// <summary>Whether the key belongs to a topic. The key of a secret topic lacks the common prefix.</summary>
     internal override bool Owns(string key) =>
         key.StartsWith(Topics.KeyPrefix, StringComparison.Ordinal) || Topics.IsSecret(Topics.TopicKeyOf(key));
 
+    /// <summary>Returns the reserved space that the entry may use. Only the cluster's own topics have any.</summary>
     internal override StateReserve? GetReserve(string key)
     {
-        // Cursors belong to clients.
+        // A cursor is a client's read position, and must not use up the space that is reserved for events.
         if (key.Contains(Topics.CursorSeparator)) return null;
         var topic = Topics.TopicKeyOf(key);
-        return ClusterTopic.Find(
-            topic.StartsWith(Topics.KeyPrefix) ? topic[Topics.KeyPrefix.Length..] : topic)?.Reserve;
+        var topicName = topic.StartsWith(Topics.KeyPrefix) ? topic[Topics.KeyPrefix.Length..] : topic;
+        return ClusterTopic.Find(topicName)?.Reserve;
     }
 
     internal override void OnChanged(StateEditor state, StateAuthor? author) =>
@@ -32,7 +35,7 @@ internal sealed class TopicProcedure : StateProcedure
             && call.Key.Length <= Topics.KeyPrefix.Length + Topics.MaxName;
         if (!isTopicKey) return false;
         if (call.Kind != StateActionKind.Publish) return call.Data.DecodesAs<TopicCall>(_ => true);
-        // A lasting event needs a publisher, because that field carries its id.
+        // A lasting event (one that must not be lost) needs a publisher, because that field carries the event's id.
         return call.Data.DecodesAs<EventHeader>(header =>
             header is { Priority: >= 0 and <= Topics.LowestPriority } and not { IsLasting: true, Publisher: "" });
     }

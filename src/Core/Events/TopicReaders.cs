@@ -56,7 +56,7 @@ internal sealed class TopicReaders(ComponentContext context)
     public void OnEntriesChanged(MirroredEntriesChanged changed, Effects effects)
     {
         Invariant.That(!changed.IsWhole || changed.Removed.Count == 0);
-        // A whole update lists all entries, and replaces the copies.
+        // If IsWhole is set, the update lists all entries and replaces the copies.
         if (changed.IsWhole)
         {
             _topics.Clear();
@@ -79,8 +79,9 @@ internal sealed class TopicReaders(ComponentContext context)
         left.Id != right.Id ? left.Id.CompareTo(right.Id) : string.CompareOrdinal(leftKey, rightKey);
 
     /// <summary>
-    /// Answers a reader with those events of one topic that precede the next event of any other, or makes it wait. All
-    /// copies are at the same revision, so no earlier event can arrive later.
+    /// Answers a reader, or makes it wait. The answer holds events of one topic, and ends before the next event of any
+    /// other topic. So the reader gets all events in order. An earlier event cannot arrive later, because the copies of
+    /// all topics are at the same revision.
     /// </summary>
     private void Read(Reader reader, Effects effects)
     {
@@ -194,10 +195,12 @@ internal sealed class TopicReaders(ComponentContext context)
     private sealed record Reader(ReadEvents Request, (string Key, TopicPlace Place)[] Places)
     {
         /// <summary>
-        /// An answer without events that tells the client how far one of its places has advanced, past events that did
-        /// not match its filters. Null if no place has advanced, or if only one topic is read. An answer with events
-        /// advances the client in one topic only. Without this answer it would ask for the skipped events of the other
-        /// topics again, and count them as lost once they are dropped.
+        /// An answer without events, which moves the client's place in a topic past events that failed its filters.
+        /// Null if no place has moved, or if only one topic is read.
+        /// <para>
+        /// Suppose a client reads topics A and B, and no event of B passes its filters. Answers with events of A do not
+        /// move its place in B. Without this answer, it would count the events of B as lost once they are dropped.
+        /// </para>
         /// </summary>
         public EventsTold? SkipAnswer
         {

@@ -4,14 +4,19 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>
-/// The header of a topic in the replicated state. It is never deleted, so that no event number is used twice.
+/// The counters of a topic (a named stream of events) in the replicated state. This entry is never deleted, so that no
+/// event number is used twice.
 /// </summary>
 /// <param name="Last">The number of the last event.</param>
 /// <param name="Kept">By priority: how many events the topic keeps.</param>
 /// <param name="IsRemoved">The cluster publishes nothing there until a client opens the topic again.</param>
-/// <param name="Generation">How often the topic was unlinked. All generations share the numbers and the room.</param>
+/// <param name="Generation">
+/// How often the topic was unlinked, which gives its name to a new, empty topic. All generations share one sequence of
+/// event numbers and one size limit.
+/// </param>
 /// <param name="Oldest">
-/// Where to resume the search for an event to evict; empty until the topic has had to choose among priorities.
+/// A packed <see cref="OldestEvents"/>, which says where to resume the search for an event to evict. Empty until the
+/// topic first evicts from among events of different priorities.
 /// </param>
 [Wire, ReleasedAt(4)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -29,7 +34,7 @@ internal sealed partial record OldestEvents([Max(Topics.LowestPriority + 1)] IRe
 /// </summary>
 /// <param name="Until">When its retention is over, in seconds since 1970; zero for never.</param>
 /// <param name="Generation">The topic's generation. Absent only in a request, where it means the current one.</param>
-/// <param name="IsLasting">See <see cref="LastingEvent"/>.</param>
+/// <param name="IsLasting">The event must not be lost, even if the replicated state is full.</param>
 /// <param name="IsBinary">The text is bytes in base64.</param>
 /// <param name="NeedsTopic">Only in a request: the publisher may not create the topic.</param>
 [Wire]

@@ -4,14 +4,15 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// Debounces the changes of an attribute across all nodes (paper 4.4.5). Nodes notice a dead router one after another,
-/// and the resource manager must see that as one change (a-dead-router-moves-no-resource).
+/// and the resource manager must see that as one change (scenario <c>a-dead-router-moves-no-resource</c>). So the first
+/// change begins a hold, which collects further changes and reports them together once a quiet period has passed.
 /// </summary>
 internal sealed class AttributeDebouncer
 {
     // A hold lasts at most this many quiet periods, so that one node's flapping value cannot hide those of the others.
     private const int MaxQuietPeriods = 3;
 
-    // By the attribute's name alone, so that the changes of all nodes share one hold.
+    // The key is the attribute's name without its owner and scope, so that the changes of all nodes share one hold.
     private readonly SortedDictionary<string, Hold> _holds = new(StringComparer.Ordinal);
     private long _changeCount;
 
@@ -29,7 +30,8 @@ internal sealed class AttributeDebouncer
         }
 
         if (!hold.Names.Contains(name)) hold.Names.Add(name);
-        var mayExtend = (now - hold.StartedAt + hold.QuietPeriod).Ticks <= MaxQuietPeriods * hold.QuietPeriod.Ticks;
+        var durationIfExtended = now - hold.StartedAt + hold.QuietPeriod;
+        var mayExtend = durationIfExtended.Ticks <= MaxQuietPeriods * hold.QuietPeriod.Ticks;
         if (mayExtend)
         {
             _changeCount++;
@@ -51,7 +53,8 @@ internal sealed class AttributeDebouncer
     }
 
     /// <summary>
-    /// Reports all held changes. The previous coordinator may have acted on them, so a new view must know them.
+    /// Reports all held changes at once, when the view changes. The previous coordinator may already have acted on
+    /// these changes, so the next coordinator must know them too.
     /// </summary>
     public void ReleaseAll(Func<AttributeName, string?> valueOf, Effects effects)
     {

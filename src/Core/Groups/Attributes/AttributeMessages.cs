@@ -5,8 +5,8 @@ namespace Ocf.Groups;
 /// <summary>A client on this node sets an attribute for all nodes.</summary>
 /// <param name="Value">Null: the attribute is removed.</param>
 /// <param name="Delay">
-/// How long the node waits for further changes (dampening), at most an hour. With a delay, the answer only confirms
-/// that the change is pending.
+/// How long the node waits for further changes before it submits the value (dampening), at most an hour. With a delay,
+/// the answer only confirms that the change is pending.
 /// </param>
 [Wire(16, 0), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -82,25 +82,27 @@ public readonly record struct AttributeValue(AttributeName Name, string? Value)
 }
 
 /// <summary>Reports committed attribute changes to the components of this node.</summary>
-/// <param name="IsWhole">The list is a complete set of the attributes, not only changes.</param>
+/// <param name="IsWhole">The list holds all attributes, and not only the changed ones.</param>
 /// <param name="IsCurrent">
 /// This node has caught up with the others for the first time since its start, so nothing older is missing.
 /// </param>
 public sealed record AttributesChanged(
     IReadOnlyList<AttributeValue> Changes, bool IsWhole, bool IsCurrent = false) : Event
 {
-    /// <summary>See <see cref="ClusterGeneration.Number"/>. Set if these are all attributes.</summary>
+    /// <summary>The number of the cluster's generation. It is set when the list holds all attributes.</summary>
     internal ulong Generation { get; init; }
 }
 
 /// <summary>
-/// Raised on the coordinator after every <see cref="AttributesChanged"/> that belongs to the current state.
+/// Reports on the coordinator that its attributes are up to date: every <see cref="AttributesChanged"/> for the current
+/// replicated state has been raised before this event.
 /// </summary>
 internal sealed record AttributesCurrent(StateCurrent State) : Event;
 
 /// <summary>
-/// Lists the resources whose agents on this node changed their promotion score and exited before the change was
-/// committed. The coordinator may therefore see an instance's new state together with its old score.
+/// Lists the resources whose agents on this node changed their promotion score (the attribute that ranks the nodes for
+/// promotion), and exited before the change was committed. The coordinator may therefore see the new state of a
+/// resource together with its old score.
 /// </summary>
 internal sealed record ScoresOverdue(IReadOnlyList<string> Resources) : Event;
 

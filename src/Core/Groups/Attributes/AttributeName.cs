@@ -7,9 +7,10 @@ namespace Ocf.Groups;
 /// that is replicated to all nodes.
 /// </summary>
 /// <param name="Scope">
-/// <see cref="Transient"/>, <see cref="Permanent"/>, or what else resource agents distinguish, such as options.
+/// The kind of attribute: <see cref="Transient"/> or <see cref="Permanent"/> for a node's attribute, or another word,
+/// such as "ticket", for an attribute of the cluster.
 /// </param>
-/// <param name="Owner">The node, or the set of options.</param>
+/// <param name="Owner">What the attribute belongs to: the name of a node, of a ticket or of a set of options.</param>
 [Wire]
 public readonly partial record struct AttributeName(
     [Max(AttributeName.MaxPartLength)] string Scope,
@@ -75,7 +76,7 @@ public readonly partial record struct AttributeName(
     public static AttributeName? Of(string key)
     {
         if (!key.StartsWith(Prefix, StringComparison.Ordinal)) return null;
-        // StateLimits.Below is the separator of a key's parts. Counting first avoids splitting other keys.
+        // StateLimits.Below is the '/' between a key's parts. Counting first saves splitting keys of another shape.
         if (key.AsSpan(Prefix.Length).Count(StateLimits.Below) != 2) return null;
         if (key[Prefix.Length..].Split(StateLimits.Below) is not [var scope, var owner, var name]) return null;
         return IsValidPart(scope) && IsValidPart(owner) && IsValidPart(name)
@@ -90,8 +91,8 @@ public readonly partial record struct AttributeName(
     internal static string BootKeyOf(string node) => $"{Prefix}{Transient}/{node}";
 
     /// <summary>
-    /// Returns the key of the parent entry of a node's permanent attributes. An overlong name is truncated, and has no
-    /// attributes.
+    /// Returns the key of the parent entry of a node's permanent attributes. An overlong node name is cut to one
+    /// character more than a valid owner may have, so the key stays short and matches no attribute.
     /// </summary>
     internal static string PermanentKeyOf(string node) =>
         $"{Prefix}{Permanent}/{node[..Math.Min(node.Length, MaxPartLength + 1)]}";

@@ -14,8 +14,9 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// A previous coordinator may get a command into the log long after the remote node has issued newer ones. To reject
-/// such a command, the state has a marker entry for each remote node, which names that node's last command. Each
-/// command also updates the marker, and applies only if the marker still has the revision that its coordinator knew.
+/// such a stale command, the replicated state has a marker entry for each remote node, which identifies that node's
+/// last applied command. Every relayed command rewrites the marker, on the condition that the marker still has the
+/// revision that the submitting coordinator knew. A stale command fails this condition.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class AttributeRelay(NodeId self, ClusterConfiguration configuration) : IComponent
@@ -38,7 +39,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     // The current view if this node is its coordinator and has quorum; else null.
     private View? _coordinatedView;
 
-    // Whether this node's copy has been up to date at some time since its start.
+    // Whether this node's copy of the replicated state has been up to date at some time since the node started.
     private bool _wasCurrent;
 
     public static ComponentKind Kind { get; } = new("attribute-relay", "coordinator", Family: 30)
@@ -112,7 +113,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Whether a remote node is allowed to have this command relayed. Only a single change of one attribute is.
+    /// Whether a remote node may have this command relayed. It may only change a single attribute.
     /// </summary>
     internal static bool MayBeRelayed(StateCommand command)
     {

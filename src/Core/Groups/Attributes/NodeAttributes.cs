@@ -11,14 +11,17 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// A node's change to its own attribute is buffered until it can be committed. A change to another node's attribute is
-/// made at once or not at all, and only if the attribute still has the revision that this node knows. So a database's
-/// previous primary, returning from a lost partition, cannot forbid the new one to be primary. Nor can it declare
-/// its own data current: a late write of a permanent attribute loses to any write made meanwhile.
+/// made at once or not at all, and only if the attribute still has the revision that this node knows. A write to a
+/// permanent attribute has the same condition. Suppose a database's previous primary returns from a lost partition. It
+/// can then neither forbid the new primary's role, nor overwrite a newer value to declare its own data current.
 /// <para>
 /// A permanent attribute survives a reboot, whereas a transient one belongs to one boot of its node. The state records
-/// the boot id of each node. To renew or register the boot is to write the current id, which removes the node's
-/// transient attributes if the id has changed. A change is late if it was made without quorum or in an earlier view. It
-/// is overdue if its client has continued without the commit, and dampened if the client asked for a delay.
+/// the boot id of each node. A node renews (or registers) its boot by writing its current boot id, which removes its
+/// transient attributes if the id has changed.
+/// </para>
+/// <para>
+/// A pending change is "late" if it was made without quorum or in an earlier view. It is "overdue" if its client has
+/// continued without waiting for the commit. It is "dampened" if the client asked for a delay.
 /// </para>
 /// <para>
 /// This folder keeps the attributes of nodes and of the cluster. <c>NodeAttributes</c> is the component on a member;
@@ -64,12 +67,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     // Whether this incarnation has submitted the command that renews its boot.
     private bool _isBootRenewed;
 
-    // Both say whether the view has quorum, and differ only while that is still pending. The first is then true,
-    // because quorum is not lost, and the second is false, because no votes have confirmed it.
+    // While the quorum of a view is still being decided, _mayHaveQuorum is true and _hasConfirmedQuorum is false. At
+    // all other times both say whether the view has quorum.
     private bool _mayHaveQuorum;
     private bool _hasConfirmedQuorum;
 
-    // Whether this node's copy has been up to date at some time since its start.
+    // Whether this node's copy of the replicated state has been up to date at some time since the node started.
     private bool _wasCurrent;
     private View? _view;
 
@@ -215,6 +218,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         _view = decided.View;
         _mayHaveQuorum = !decided.IsLost;
         _hasConfirmedQuorum = decided.Quorate;
+        // A member catches up with the log in each view, until OnStateCurrent. A remote node has no log.
         _isCatchingUp = configuration.MemberNodes.Contains(self);
         _debouncer?.ReleaseAll(Find, effects);
         if (!_mayHaveQuorum) _pendingChanges.AnswerAll(StateOutcome.Unavailable, effects);
@@ -228,8 +232,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>
-    /// Reports that the attributes are current, and counts remote nodes as catching up until they have registered their
-    /// boot. Until then a rebooted remote node still has its old attributes.
+    /// Reports that the attributes are current. A remote node that has not registered its boot is reported as still
+    /// catching up, because it may have rebooted and the state may still hold its old transient attributes.
     /// </summary>
     private void ReportCurrent(StateCurrent current, Effects effects)
     {
@@ -273,7 +277,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             configuration.NameOf(node), node.Index + 1, members.Contains(node),
             configuration.RemoteNodes.Contains(node)));
         var level = _view?.Level ?? 0;
-        var isBehind = (_isCatchingUp && _lastCurrentView != _view?.Id) || !IsOwnCopyReliable;
+        var isCatchingUpInThisView = _isCatchingUp && _lastCurrentView != _view?.Id;
+        var isBehind = isCatchingUpInThisView || !IsOwnCopyReliable;
         var hasState = _hasConfirmedQuorum && level >= FeatureLevel.ReplicatedState;
         // The list may lack attributes until the copy has been current once. The exception is a cluster whose protocol
         // level has no replicated state, and so no attributes. Only a view with quorum proves such a level, because a
@@ -401,6 +406,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// </summary>
     private void SetMeasuredAttribute(AttributeName name, string? value, Effects effects)
     {
+        // A committed value counts only if this node's copy is reliable. An absent attribute needs no removal anyway.
         var isAlreadySet = _pendingChanges.Find(name.Key) is { } pending
             ? value == pending.Value
             : value == Find(name) && (value is null || IsOwnCopyReliable);
@@ -426,8 +432,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         change.IsInFlight = true;
         change.ExpectedRevision = expected;
         change.IsRemoving = change.Value is null;
-        // A remote node may write before it has a copy. Renew the boot first, or a later renewal would remove the
-        // write.
+        // A remote node may write before it has received any entries. Renew the boot first, because a later renewal
+        // would remove this write.
         if (!_hasLoadedEntries) RenewBoot(effects);
         effects.Raise(new ComponentCommand(new StateCommand(conditions, [action]), change));
     }
@@ -458,10 +464,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private TimeSpan? QuietPeriodOf(AttributeName name) => _isCatchingUp ? null : LiveQuietPeriodOf(name);
 
     /// <summary>
-    /// Returns the quiet period for a change that has just been made. If this node has a dampened change of the same
-    /// attribute pending, other nodes probably have one too. All of them are submitted within a round trip of the first
-    /// commit, so waiting one token reports them together
-    /// (a-dampened-attribute-that-changes-on-all-nodes-moves-nothing).
+    /// Returns the quiet period for a change that has just been committed. If this node has a dampened change of the
+    /// same attribute pending, other nodes probably have one too. Each node submits its change when it sees the first
+    /// commit, so a wait of one token lets all the changes be reported together (scenario
+    /// <c>a-dampened-attribute-that-changes-on-all-nodes-moves-nothing</c>).
     /// </summary>
     private TimeSpan? LiveQuietPeriodOf(AttributeName name)
     {

@@ -62,7 +62,9 @@ internal sealed class PendingAttributeChanges
         return change;
     }
 
-    /// <summary>Ends the delay of the changes to this attribute for all owners, and returns them.</summary>
+    /// <summary>
+    /// Ends the delay of every change with this scope and name, whichever node owns the attribute. Returns the changes.
+    /// </summary>
     public IReadOnlyList<AttributeChange> ReleaseDelayed(AttributeName name)
     {
         if (_changes.Count == 0) return [];
@@ -74,6 +76,7 @@ internal sealed class PendingAttributeChanges
         return delayed;
     }
 
+    /// <summary>Marks every change as <see cref="AttributeChange.IsLate"/>, after a new view or lost quorum.</summary>
     public void MarkAllLate()
     {
         foreach (var change in _changes.Values) change.IsLate = true;
@@ -129,17 +132,21 @@ internal sealed class AttributeChange(AttributeName name)
     public bool IsRemoving { get; set; }
 
     /// <summary>
-    /// Whether the value was set without quorum, or in an earlier view. If such a write is conditional, it loses to a
-    /// conflicting one instead of being retried.
+    /// Whether the value was set without quorum, or in an earlier view. If a late change conflicts with another node's
+    /// write, the late change is given up and not retried.
     /// </summary>
     public bool IsLate { get; set; }
 
     /// <summary>
-    /// Whether a client has continued without the commit, so that others may see its later actions before the value.
+    /// Whether a client has stopped waiting for the commit. Other nodes may then see the client's later actions before
+    /// they see this value.
     /// </summary>
     public bool IsOverdue { get; set; }
 
-    /// <summary>The revision of the attribute if no other node has written it since the last command.</summary>
+    /// <summary>
+    /// The revision that the attribute has unless another node has written it since this node's last command for it.
+    /// Null until the change is first submitted.
+    /// </summary>
     public ulong? ExpectedRevision { get; set; }
 
     /// <summary>Whether the value was set with a delay, even if that delay is over by now.</summary>

@@ -14,9 +14,9 @@ public sealed partial record AttributesWanted(ViewId View) : Message
 }
 
 /// <summary>One page of attributes that the coordinator sends to a remote node.</summary>
-/// <param name="Number">The page number. It counts from one in each view, so that a gap is noticed.</param>
-/// <param name="IsWhole">The page belongs to a complete set of the attributes, and not to a change.</param>
-/// <param name="IsLast">The page is the last one of that set or change.</param>
+/// <param name="Number">The page number. It counts from one in each view, so that a missing page is noticed.</param>
+/// <param name="IsWhole">The page is part of a list of all attributes, and not of a list of changes.</param>
+/// <param name="IsLast">The page is the last one of its list.</param>
 [Wire(30, 1), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record AttributesRelayed(
@@ -30,7 +30,9 @@ public sealed partial record AttributesRelayed(
 
     public override Channel Channel => Channel.Reliable;
 
-    /// <summary>The first page of a view belongs to a complete set, and a complete set has no removals.</summary>
+    /// <summary>
+    /// The first page of a view must be part of a list of all attributes. Such a list has no removals (null values).
+    /// </summary>
     internal override bool IsPlausible =>
         (IsWhole || Number > 1) && !(IsWhole && Entries.Any(each => each.Value is null));
 }

@@ -10,8 +10,8 @@ namespace Ocf.Groups;
 /// one at a time, so they keep their order when the coordinator changes.
 /// </summary>
 /// <remarks>
-/// In each view with quorum, this node subscribes at the coordinator's <c>AttributeRelay</c>. That sends a list of all
-/// entries (a "whole" list), and then a list for each change. A list consists of one or more numbered pages, and is
+/// In each view with quorum, this node subscribes at the coordinator's <c>AttributeRelay</c>. The relay sends a list of
+/// all entries (a "whole" list), and then a list for each change. A list consists of one or more numbered pages, and is
 /// passed on to this node's components when its last page has arrived.
 /// </remarks>
 internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
@@ -30,8 +30,10 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     // The current view; null without quorum.
     private View? _view;
 
-    // The number of pages received in this view, and of commands completed since this node started.
+    // The number of pages received in this view.
     private ulong _receivedPages;
+
+    // The number of commands completed since this node started. The command in flight has the next number.
     private ulong _completedCommands;
 
     // Whether this node has received a complete list since its start.
@@ -144,7 +146,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     }
 
     /// <summary>
-    /// Applies the operator commands in the received list. If the list has any, it reports all known ones.
+    /// Updates the known operator commands from the received list. If the list contains any operator command, all the
+    /// known commands are reported to this node's components.
     /// </summary>
     private void ReportOperatorCommands(bool isWhole, Effects effects)
     {

@@ -3,16 +3,20 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The rules of a barrier, which all its parties must specify identically (<see cref="JoinBarrier"/>).
+/// The rules of a barrier, at which clients (its "parties") wait for each other. All parties must specify the same
+/// rules. <see cref="JoinBarrier"/> explains the fields.
 /// </summary>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct BarrierRules(BarrierParties Parties, int Count, NodeSet Nodes, PartyLoss OnLoss);
 
 /// <summary>The state of a barrier, as stored in the replicated state.</summary>
-/// <param name="Count">The party count of the rules, minus the parties that the barrier has shrunk by.</param>
-/// <param name="Nodes">The nodes of the rules, minus those that the barrier has shrunk by.</param>
-/// <param name="Begun">The revision at which the first party entered this generation; zero before that.</param>
+/// <param name="Created">The revision of the replicated state that created the barrier.</param>
+/// <param name="Generation">The number of the current round of waiting, from one. A barrier is reusable.</param>
+/// <param name="Rules">The rules that the first party specified.</param>
+/// <param name="Count">How many parties to wait for: the count in the rules, less any lost parties given up on.</param>
+/// <param name="Nodes">The nodes to wait for: the nodes in the rules, less any lost nodes given up on.</param>
+/// <param name="Begun">The revision at which the first party entered this round; zero before that.</param>
 /// <param name="Condemned">
 /// The nodes that are being fenced because their parties did not arrive in time. No party is released before they are
 /// off.

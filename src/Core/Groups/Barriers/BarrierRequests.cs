@@ -50,7 +50,7 @@ public enum PartyLoss
 }
 
 /// <summary>A party has reached the barrier. The last answer says whether it may go on.</summary>
-/// <param name="Party">The number of the call by which the client has joined.</param>
+/// <param name="Party">Identifies the party, by the call number of its <see cref="JoinBarrier"/> request.</param>
 [Wire(25, 17), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record EnterBarrier(ulong Party, BarrierArrival Arrival) : ClientRequest
@@ -60,10 +60,11 @@ public sealed partial record EnterBarrier(ulong Party, BarrierArrival Arrival) :
 }
 
 /// <summary>
-/// A party stops waiting. The last answer to its entry tells whether it has withdrawn, or had already been released. A
-/// party that merely ends that call is withdrawn too, but never learns of such a release.
+/// A party stops waiting. The last answer to its <see cref="EnterBarrier"/> request tells whether the party has
+/// withdrawn, or had already been released. A client can also withdraw by cancelling that request, but then it never
+/// learns whether it had been released.
 /// </summary>
-/// <param name="Entry">The number of the call by which the party has entered.</param>
+/// <param name="Entry">The call number of the party's <see cref="EnterBarrier"/> request.</param>
 [Wire(25, 19), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WithdrawFromBarrier(ulong Entry) : ClientRequest
@@ -71,7 +72,9 @@ public sealed partial record WithdrawFromBarrier(ulong Entry) : ClientRequest
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <summary>The node has accepted the withdrawal. The outcome comes as the last answer to the entry.</summary>
+/// <summary>
+/// The node has accepted the withdrawal. The outcome comes as the last answer to the <see cref="EnterBarrier"/>.
+/// </summary>
 [Wire(25, 20), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record WithdrawalTaken : ClientAnswer;

@@ -9,16 +9,16 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// A party is a client that has joined the barrier; <c>Members</c> lists them, and <c>Head</c> is the barrier's own
-/// state. A generation is one round, and as in POSIX one party of each is the serial party:
+/// state. The barrier is used in rounds, called generations:
 /// <list type="number">
 /// <item>The first party to enter begins the generation. <c>Head.Begun</c> is that revision, or zero before it.</item>
 /// <item>The parties wait until the generation is complete by its rule: a count of parties, one party on each listed
 /// node, or all parties that had joined when it began. Nodes that it still waits for are stragglers.</item>
 /// <item>All are released together, and may enter again.</item>
 /// </list>
-/// A party whose timeout expires withdraws, breaks the barrier, or has the stragglers fenced. In the last case it is
-/// the accuser, and those nodes are condemned until they are known off. A party's id is the revision at which it
-/// joined, and its <c>Arrival</c> is null unless it is waiting.
+/// A party whose timeout expires withdraws, breaks the barrier, or has the stragglers fenced. A party that has them
+/// fenced is the "accuser", and the stragglers are "condemned" until they are known off. A party's id is the revision
+/// at which it joined, and its <c>Arrival</c> is null unless it is waiting.
 /// </remarks>
 internal sealed class CyclicBarrier(StateEditor state, string key)
     : SessionStateMachine<BarrierHead, PartyEntry>(state, key)
@@ -128,7 +128,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         if (Head.Rules.OnLoss != PartyLoss.Shrink) return;
         // Shrink by the lost parties, unless surplus parties can replace them. With a count of 3, losing one of three
         // parties leaves a count of 2, but losing one of four leaves it at 3.
-        var shrunkCount = Math.Min(Head.Count, Math.Max(Head.Count - gone.Count, Members.Count));
+        var countWithoutLostParties = Head.Count - gone.Count;
+        var shrunkCount = Math.Min(Head.Count, Math.Max(countWithoutLostParties, Members.Count));
         var nodesWithoutParties = lost - NodesOf(Members);
         Head = Head with { Count = shrunkCount, Nodes = Head.Nodes - nodesWithoutParties };
     }
@@ -170,8 +171,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
                     [.. WaitingParties.Where(IsInCurrentGeneration).DistinctBy(party => party.Call.Node)],
                 _ => [.. WaitingParties.Where(IsInCurrentGeneration)],
             };
-            // Each rule uses one of these tests: the count is zero unless the barrier counts parties, and such a
-            // barrier has no stragglers.
+            // Only one of these two tests matters for a given barrier. A barrier that counts parties never has
+            // stragglers, and any other barrier has a Head.Count of zero.
             var isComplete = parties.Length >= Head.Count && Stragglers.IsEmpty;
             if (!isComplete) return;
             Release(parties);

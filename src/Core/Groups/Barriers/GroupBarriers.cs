@@ -101,8 +101,8 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     };
 
     /// <summary>
-    /// Validates a call that another node submits on behalf of a client. A call that opens a session carries the
-    /// barrier's rules; otherwise the data is that of a party that enters. The limits are those of a local request.
+    /// Validates a call that another node submits on behalf of a client, against the same limits as a local request.
+    /// The call that opens a session is a join, and carries the barrier's rules. Other calls carry a party's arrival.
     /// </summary>
     private static bool IsValidCall(SessionCall call) => call.Step == SessionStep.Open
         ? call.Data.DecodesAs<BarrierRules>(AreRulesValid)
