@@ -39,7 +39,10 @@ internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
     public IEnumerable<ResourceOption<TOwner>> FindDifferingOptions(TOwner owner, TOwner baseline) =>
         _options.Where(option => !option.GetValue(owner).Equals(option.GetValue(baseline)));
 
-    /// <summary>The options that are not at their default, as meta attributes of a CIB.</summary>
+    /// <summary>
+    /// Returns the options that are not at their default, as meta attributes of a CIB (Pacemaker's configuration). It
+    /// omits the summed options, for which a CIB has one value per group.
+    /// </summary>
     public IEnumerable<(string Name, string Value)> ToMetaAttributes(TOwner owner) =>
         from option in FindDifferingOptions(owner, defaults)
         where !option.Traits.HasFlag(OptionTraits.Summed)
@@ -78,7 +81,9 @@ internal enum OptionTraits
     /// </summary>
     AlwaysListed = 2,
 
-    /// <summary>The scheduler and a CIB get one sum of the values of a group and its first member.</summary>
+    /// <summary>
+    /// The values of a group and of its first member are added up. The scheduler and a CIB see only that sum.
+    /// </summary>
     Summed = 8,
 
     /// <summary>The option's default depends on another setting, as its description explains.</summary>

@@ -113,9 +113,9 @@ public sealed record Resource(
     internal bool IsSystemService => Agent != "" && !Agent.StartsWith("ocf:", StringComparison.Ordinal);
 
     /// <summary>
-    /// Whether this is a system service whose <c>migration-threshold</c> is explicitly unlimited.
-    /// <see cref="MigrationThreshold"/> cannot show that, because it is zero for an absent threshold too. It must stay
-    /// so, since released versions give both cases the same configuration hash.
+    /// Whether this is a system service whose configuration explicitly sets <c>migration-threshold</c> to no limit.
+    /// <see cref="MigrationThreshold"/> cannot show this, because it is zero both for no limit and for an absent key.
+    /// Both must stay zero, because released versions compute the same configuration hash for the two cases.
     /// </summary>
     internal bool RestartsWithoutLimit { get; init; }
 

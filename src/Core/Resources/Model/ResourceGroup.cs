@@ -84,8 +84,8 @@ public sealed record ResourceGroup(
         Enumerable.Range(0, StartedMembers).Select(GetMemberStickiness).Aggregate(0, Score.Add);
 
     /// <summary>
-    /// Returns the stickiness of the member at that position. The first member carries the group's stickiness, which is
-    /// at least 1 so that nothing moves at equal scores.
+    /// Returns the stickiness of the member at that position. The first member also carries the group's stickiness.
+    /// Its sum is at least 1, so that a running group does not move between nodes with equal scores.
     /// </summary>
     internal int GetMemberStickiness(int position) => position == 0
         ? Math.Max(1, Score.Add(Stickiness, Members[0].Stickiness))

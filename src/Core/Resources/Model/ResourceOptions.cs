@@ -2,8 +2,13 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Declares each option of a resource that has a single value (paper 4.4.4). The reader, writer, editor and schema of
-/// the cluster file, the list of settings, and the import and export of a CIB loop over these tables.
-/// A new option needs a property, a row, and the code that obeys it.
+/// the cluster file loop over these tables. So do the list of settings, and the import and export of a CIB (Pacemaker's
+/// configuration). A new option needs a property, a row, and the code that obeys it.
+/// <para>
+/// Each row gives the option's key, its type, a getter, a function that returns a copy with a new value, the
+/// description for users, and its traits. <c>Vital</c> means that nodes must agree on the option, and
+/// <c>AlwaysListed</c> that it is part of the configuration's hash even at its default.
+/// </para>
 /// </summary>
 internal static class ResourceOptions
 {

@@ -12,8 +12,11 @@ internal static class ServiceWeight
     private const long FailoverWeight = 1 << 12;
     private const long WeightPerPriority = 1 << 24;
 
-    public static long Compute(ResourceGroup group, bool isPromoted) =>
-        group.CloneOptions is { Max: not 1 } && !isPromoted
-            ? CloneInstanceWeight
-            : FailoverWeight + WeightPerPriority * Math.Max(0, group.Priority);
+    public static long Compute(ResourceGroup group, bool isPromoted)
+    {
+        // A promoted instance, or the only instance of a clone, would have to fail over like any other service.
+        var mayRunElsewhereToo = group.CloneOptions is { Max: not 1 } && !isPromoted;
+        if (mayRunElsewhereToo) return CloneInstanceWeight;
+        return FailoverWeight + WeightPerPriority * Math.Max(0, group.Priority);
+    }
 }

@@ -9,7 +9,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class CapacityTracker
 {
-    // Free capacity, computed on demand by node. It accounts for the starts of the current batch.
+    // By node index: the free amount of each kind of capacity, such as memory. A node's entry is computed on first use,
+    // and Reserve lowers it for each start that is sent, until Clear is called.
     private readonly SortedDictionary<byte, SortedDictionary<string, long>> _freeByNode = [];
 
     public void Clear() => _freeByNode.Clear();
@@ -20,6 +21,7 @@ internal sealed class CapacityTracker
         var cluster = situation.Configuration;
         var node = step.Node;
         var needs = cluster.Resources[step.Resource].Utilization;
+        // The default placement strategy ignores capacity.
         if (needs.Count == 0 || cluster.Properties.PlacementStrategy == PlacementStrategy.Default) return true;
         // A resource that is not stopped already occupies its capacity.
         if (situation.Table[node, step.Resource].State != ResourceState.Stopped) return true;
@@ -28,6 +30,7 @@ internal sealed class CapacityTracker
             free = new(StringComparer.Ordinal);
             _freeByNode[node.Index] = free;
             foreach (var (name, amount) in cluster.Nodes[node.Index].Utilization) free[name] = amount;
+            // Subtract the resources that are active on the node, or have an action under way there.
             foreach (var each in cluster.Resources)
                 if (situation.Table[node, each.Index].State != ResourceState.Stopped
                     || situation.IsPending(each.Index, node))

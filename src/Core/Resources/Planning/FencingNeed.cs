@@ -116,12 +116,13 @@ public static class FencingNeed
         var survivors = situation.Members - nodes;
 
         // A member that has yet to report may share the fault, so do not count it among the survivors (scenario
-        // a-hung-file-server-causes-no-fence-loop). There are two exceptions. After the loss of a ticket, do not wait
-        // for reports, because the other site does not wait either. And if the last plan already wanted all these nodes
-        // fenced, that decision stands.
+        // a-hung-file-server-causes-no-fence-loop). There are two exceptions:
+        // - After the loss of a ticket, do not wait for reports, because the other site does not wait either.
+        // - If the last plan already wanted all these nodes fenced, that decision stands.
         var hasNewlyFailedNodes = !situation.Condemned.Contains(nodes);
         if (nodesWithoutTicket.IsEmpty && hasNewlyFailedNodes) survivors &= situation.Reported;
         if (nodes.IsEmpty) return nodes;
+        // Fence only if the survivors could still manage resources, which normally means that they keep the quorum.
         return Authority.WouldManage(survivors, situation.Quorum, situation.Configuration) ? nodes : NodeSet.Empty;
     }
 

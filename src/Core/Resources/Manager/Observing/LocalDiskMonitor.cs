@@ -4,13 +4,13 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Decides what a node does as its own disk fills. A node whose store cannot write must terminate, and is fenced. So it
-/// reports a full disk while the reserve lasts (<see cref="DiskShortageTracker"/>), and leaves before the reserve is
-/// gone.
+/// Decides what a node does as its own disk fills. A node whose store cannot write must terminate, and is fenced. To
+/// avoid that, the store keeps a reserve of disk space. The node reports a full disk while the reserve lasts
+/// (<see cref="DiskShortageTracker"/>), and leaves the cluster once the reserve is spent.
 /// </summary>
 /// <remarks>
-/// It does not leave at once, because the disks of all nodes often fill together, and the cluster needs their votes
-/// (no-resource-stops-when-all-disks-are-out-of-space).
+/// The node does not leave as soon as its disk is full, because the disks of all nodes often fill together, and the
+/// cluster needs their votes (scenario <c>no-resource-stops-when-all-disks-are-out-of-space</c>).
 /// </remarks>
 internal sealed class LocalDiskMonitor
 {
@@ -53,14 +53,15 @@ internal sealed class LocalDiskMonitor
 
     /// <summary>
     /// Whether the other nodes can serve if this one leaves. Ending the service is worse than the failure that leaving
-    /// prevents, so the last nodes that can serve stay (the-last-node-that-can-serve-stays-without-its-reserve). A node
-    /// relies on a peer with a full disk only if the peer has a lower number, so two nodes never rely on each other and
-    /// both leave.
+    /// prevents, so the last nodes that can serve stay (scenario
+    /// <c>the-last-node-that-can-serve-stays-without-its-reserve</c>).
     /// </summary>
     public static bool CanOthersServe(ManagerView view, NodeSet full, NodeSet standby)
     {
-        // The other members, without those that have a full disk and a higher number than this node.
-        var remaining = view.Members - view.Self - (full - NodeSet.FirstNodes(view.Self.Index));
+        // Rely on a peer with a full disk only if its index is lower than this node's. Otherwise two nodes with full
+        // disks could rely on each other, and both leave.
+        var fullWithHigherIndex = full - NodeSet.FirstNodes(view.Self.Index);
+        var remaining = view.Members - view.Self - fullWithHigherIndex;
         return view.IsQuorate && !standby.Contains(remaining)
             && view.Quorum.WouldHaveQuorumAfterLeave(view.Configuration, remaining & view.Configuration.MemberNodes);
     }
@@ -75,12 +76,15 @@ internal sealed class LocalDiskMonitor
         _lastMeasurement = measured;
         var hasChanged = Level != previousLevel || measured.HasReserve != hadReserve;
         if (hasChanged) effects.Raise(new DiskJudged(Level, Shortage?.Text ?? ""));
-        if (Level != DiskLevel.Full || previousLevel == DiskLevel.Full) return;
+        var hasJustFilled = Level == DiskLevel.Full && previousLevel != DiskLevel.Full;
+        if (!hasJustFilled) return;
         _havePeersMeasured = false;
         _timesFilled++;
+        // Within two intervals, every peer has measured its own disk and reported the result.
         effects.After(2 * DiskMeasured.Interval, new FullDiskKnown(_timesFilled));
     }
 }
 
 /// <summary>Fires once each member has had time to measure its disk since this node's disk filled.</summary>
+/// <param name="Filling">How often the disk had become full when the timer was set.</param>
 internal sealed record FullDiskKnown(long Filling) : Alarm;

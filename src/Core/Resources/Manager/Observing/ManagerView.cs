@@ -110,8 +110,9 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     }
 
     /// <summary>
-    /// Whether the sender's configuration is compatible, so that both mean the same resources. The report's hash is
-    /// zero at protocol level 1, where nodes with different configurations never share a view.
+    /// Whether the sender's configuration is compatible with this node's, so that both mean the same resources.
+    /// <c>report.Settings</c> is the hash of the sender's settings. It is zero at protocol level 1, where nodes with
+    /// different configurations never share a view.
     /// </summary>
     public bool IsCompatibleWith(NodeReport report) =>
         !IsOutdated && (report.Settings == 0 || SettingList.AgreeOnVital(report.Settings, SettingsHash));

@@ -22,12 +22,12 @@ internal sealed class MemberReports(ManagerView view)
     private NodeSet _resourcesReported;
     private NodeSet _membersReported;
 
-    // The union of the Remembered sets in all member reports.
+    // The union of MemberReport.Remembered over all reports received. See the property Remembered.
     private NodeSet _remembered;
 
-    // After a change of the configuration, the coordinator revokes the actions that it has sent, up to the id UpTo.
-    // Nodes holds the members that have yet to confirm that. They may still begin such an action, which their reports
-    // would not show.
+    // After a change of the configuration, the coordinator revokes the actions that it has sent. UpTo is the id of the
+    // last revoked action, and Nodes holds the members that have yet to confirm the revocation. Such a member may still
+    // begin a revoked action, which its report would not show.
     private (NodeSet Nodes, long UpTo) _revoking;
 
     /// <summary>
@@ -68,7 +68,7 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>The leaving members that report <see cref="MemberReport.IsDetached"/>.</summary>
     public NodeSet Detached { get; private set; }
 
-    /// <summary>Members that have reported all their resources in this view, and their operator state.</summary>
+    /// <summary>Members that have sent both reports in this view: the resource report and the member report.</summary>
     public NodeSet Reported => _resourcesReported & _membersReported;
 
     /// <summary>Whether every member of the current view has reported in full.</summary>

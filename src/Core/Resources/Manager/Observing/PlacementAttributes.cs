@@ -15,6 +15,7 @@ internal sealed class PlacementAttributes(ClusterConfiguration configuration, Pl
 {
     public PromotionScores Scores { get; } = new(configuration);
 
+    /// <summary>The node attributes that placement rules test.</summary>
     public RuleAttributes Facts { get; } = new(configuration);
 
     public TicketStates Tickets { get; } = previous?.Tickets.CreateFor(configuration) ?? new(configuration);

@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// There are two kinds of lock. A shutdown lock ties a group to the node that left while running it
-/// (<c>shutdown-lock</c>). A lock without a node keeps a group stopped that was found running twice.
+/// (<c>shutdown-lock</c>). A lock without a node keeps a group stopped after it was found active on two nodes at once.
 /// </remarks>
 /// <param name="previous">
 /// The instance for the previous configuration in this incarnation, whose timers may still fire.
@@ -77,6 +77,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     public void Update(in Situation situation, NodeSet fenced, Effects effects)
     {
         Invariant.That(situation.Quorate);
+        // Decide only with full knowledge: the replicated state, and a report from every member.
         if (!situation.KnowsState || situation.Reported != situation.Members) return;
         for (var i = 0; i < configuration.Groups.Count; i++)
         {
@@ -135,6 +136,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         var isConfigured = value == NoNode
             ? group.MultipleActive == MultipleActivePolicy.StopOnly
             : node is not null && configuration.Properties.ShutdownLock;
+        // Clones are never locked.
         return isConfigured && group.CloneOptions is null ? new PlacementLock(index, node) : null;
     }
 

@@ -117,7 +117,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         if (!isScore) reported.Status = value;
         else if (name.Scope == AttributeName.Transient) reported.Transient = value is null ? null : Score.Parse(value);
         else reported.Permanent = value is null ? null : Score.Parse(value);
-        // A score affects only its own node. A data status may affect the nodes that have none (see IsOutdated).
+        // A score affects only its own node. A data status may also affect the nodes without a status (see IsOutdated).
         foreach (var each in isScore ? NodeSet.Of(node) : configuration.AllNodes)
             RecomputeScore(resource, each);
         return true;
@@ -130,14 +130,17 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         var isOutdated = IsOutdated(configuration.Resources[resource], reported.Status);
         var score = isOutdated ? Score.MinusInfinity : reported.Transient ?? reported.Permanent;
         Invariant.That(score is null or (>= Score.MinusInfinity and <= Score.Infinity));
+        // A standby that is streaming may be elected, unless it is outdated or a ban covers it.
         var isElectable = (reported.Status is "STREAMING|SYNC" or "STREAMING|ASYNC") && !isOutdated;
         foreach (var ban in _bans.Values)
-            if (configuration.Groups[configuration.FindGroup(ban.Group)].Has(configuration.Resources[resource].Id)
-                && ban.BansNode(configuration.NameOf(node)))
+        {
+            var bannedGroup = configuration.Groups[configuration.FindGroup(ban.Group)];
+            if (bannedGroup.Has(configuration.Resources[resource].Id) && ban.BansNode(configuration.NameOf(node)))
             {
                 score = Score.MinusInfinity;
                 isElectable = false;
             }
+        }
         var wasElectable = Electable.Contains((resource, node));
         if (isElectable && !wasElectable) Electable = [.. Electable, (resource, node)];
         if (!isElectable && wasElectable) Electable = [.. Electable.Except([(resource, node)])];
@@ -156,8 +159,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
 
     /// <summary>
     /// Whether a <c>pgsql</c> instance with that data status must not be promoted; false for any other agent. This
-    /// follows the agent's own rule, except for a missing status. The agent treats that as the first start of the
-    /// database. But if another node has a status, this node was added later, and may have any data
+    /// follows the agent's own rule, except for a missing status, which the agent treats as the first start of the
+    /// database. But if another node has a status, then the node without one was added later, and may have any data
     /// (scenario <c>an-added-node-is-not-promoted-before-it-has-streamed</c>).
     /// </summary>
     private bool IsOutdated(Resource resource, string? status) =>

@@ -27,7 +27,8 @@ internal sealed class RememberedNodes(ManagerView view)
     public NodeSet Nodes { get; private set; }
 
     /// <summary>
-    /// Returns the nodes that have ever been in a view. Used when no record distinguishes a reboot from a restart.
+    /// Returns the nodes that have ever been in a view: those whose entry in <paramref name="lastSeen"/> is not zero.
+    /// This is the fallback when there is no <see cref="SeenRecord"/> to distinguish a reboot from a restart.
     /// </summary>
     public static NodeSet FromLastSeen(IReadOnlyList<ulong> lastSeen)
     {
@@ -42,8 +43,14 @@ internal sealed class RememberedNodes(ManagerView view)
     {
         _bootId = started.Boot;
         _stored = started.Records.OfType<SeenRecord>().SingleOrDefault();
-        if (_stored is null) Nodes = FromLastSeen(started.History?.LastSeen ?? []);
-        else Nodes = _stored.Boot == _bootId ? _stored.Seen : _stored.Lost;
+        if (_stored is null)
+        {
+            Nodes = FromLastSeen(started.History?.LastSeen ?? []);
+            return;
+        }
+        // A restart of the daemon keeps all seen nodes. A reboot keeps only those that were already lost before it.
+        var isSameBoot = _stored.Boot == _bootId;
+        Nodes = isSameBoot ? _stored.Seen : _stored.Lost;
     }
 
     /// <summary>
@@ -52,6 +59,7 @@ internal sealed class RememberedNodes(ManagerView view)
     public void Store(View current, NodeSet seen, Effects effects)
     {
         if (current.Level < FeatureLevel.RememberedNodes) return;
+        // With startup fencing, unseen nodes are fenced too, so no record is needed. An existing one is kept current.
         if (_stored is null && view.Configuration.Properties.StartupFencing) return;
         var allSeen = Nodes | seen;
         var record = new SeenRecord(_bootId, Seen: allSeen, Lost: allSeen - current.Nodes);

@@ -36,7 +36,8 @@ internal sealed class ReportedOrphans
     }
 
     /// <summary>
-    /// Whether the node's orphan list is complete. False if a part arrived before this node had the view.
+    /// Whether all parts of the node's orphan list have been collected. <c>report.Orphans</c> is the number of orphans
+    /// to expect. A part is missing if it arrived before this node had installed the view.
     /// </summary>
     public bool HasListFor(NodeId from, NodeReport report) =>
         report.Orphans == 0 || report.Orphans == _pendingLists.GetValueOrDefault(from.Index)?.Count;
@@ -51,7 +52,7 @@ internal sealed class ReportedOrphans
         if (_pendingLists.Remove(from.Index, out var list) && report.Orphans > 0) ApplyStatuses(from, list);
     }
 
-    /// <summary>Records that a stop has been sent for the orphan.</summary>
+    /// <summary>Records that a stop has been sent for the orphan, which is what <c>IsOrdered</c> means.</summary>
     public void MarkStopSent(Orphan orphan) => _orphans[(orphan.Id, orphan.Node)] = orphan with { IsOrdered = true };
 
     /// <summary>
@@ -59,6 +60,7 @@ internal sealed class ReportedOrphans
     /// </summary>
     public void ForgetSentStops()
     {
+        // Applying the last status again creates a new Orphan, whose IsOrdered is false.
         foreach (var orphan in All.Where(each => each.IsOrdered).ToArray()) ApplyStatuses(orphan.Node, [orphan.Status]);
     }
 

@@ -8,7 +8,10 @@ namespace Ocf.Resources;
 /// <summary>The timeout for the replicated state to catch up in the given view.</summary>
 internal sealed record StateOverdue(ViewId View) : Alarm;
 
-/// <summary>Whether this node must start and promote nothing, although its replicated state may be current.</summary>
+/// <summary>
+/// Says whether this node must start and promote nothing, even if its replicated state is current. While
+/// <paramref name="AreHeld"/> is true, <see cref="StateCurrencyTracker"/> reports the state as disputed.
+/// </summary>
 internal sealed record StartsHeld(bool AreHeld) : Event;
 
 /// <summary>
@@ -33,8 +36,8 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     private ViewId _timerStartedInView;
     private ViewId _timedOutInView;
 
-    // Whether this partition has no quorum, or is one node of a two-node cluster without fencing. If it acts all the
-    // same, it does so without a majority, so the replicated log has no leader.
+    // True if this partition has no quorum, or is one node of a two-node cluster without fencing. Such a partition may
+    // be allowed to act, but it has no majority, so the replicated log has no leader.
     private bool _actsAlone;
 
     // Whether this node may lack committed changes, by the latest StateBehind event.
@@ -60,6 +63,7 @@ internal sealed class StateCurrencyTracker(ManagerView view)
             PairRules.IsHalfOfPair(cluster, view.Members) && !cluster.Properties.FencingEnabled
                 && view.Quorum.Rules is null;
         _actsAlone = !decided.Quorate || isUnfencedHalf;
+        // Only the coordinator waits for the state. It starts the timeout once in each view.
         if (!view.IsCoordinator || _timerStartedInView == view.Id || decided.View.Level < FeatureLevel.ReplicatedState)
             return;
         _timerStartedInView = view.Id;

@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Tracks which tickets this cluster holds. A site may run some resources only while it has the ticket for them, which
-/// operators grant and revoke. For an arbitrated ticket only its lease counts, and the replicated state is ignored.
+/// operators grant and revoke. A ticket that an arbiter leases counts by its lease alone, and not by its attribute.
 /// </summary>
 internal sealed class TicketStates(ClusterConfiguration configuration)
 {
@@ -30,8 +30,8 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     public IReadOnlyList<string> Pending { get; private set; } = [];
 
     /// <summary>
-    /// Creates the instance for a new configuration. It copies the leases, because only the attributes are raised
-    /// again.
+    /// Creates the instance for a new configuration. It copies the leases, because after a change of the configuration
+    /// the attributes are announced again, but the leases are not.
     /// </summary>
     public TicketStates CreateFor(ClusterConfiguration next)
     {
@@ -53,14 +53,17 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     /// <summary>Applies changed ticket attributes. Returns true if the tickets may have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
-        var hasChanged = (changed.IsWhole && _states.Count > 0) || (changed.IsCurrent && !AreKnown);
+        var dropsOldStates = changed.IsWhole && _states.Count > 0;
+        var becomesKnown = changed.IsCurrent && !AreKnown;
+        var hasChanged = dropsOldStates || becomesKnown;
         AreKnown |= changed.IsCurrent;
         if (changed.IsWhole) _states.Clear();
         foreach (var (name, value) in changed.Changes)
         {
-            if (name != AttributeName.Ticket(name.Owner) || configuration.FindArbitratedTicket(name.Owner) is not null)
-                continue;
-            if (!configuration.Tickets.Any(each => each.Ticket == name.Owner)) continue;
+            var isTicketAttribute = name == AttributeName.Ticket(name.Owner);
+            if (!isTicketAttribute || configuration.FindArbitratedTicket(name.Owner) is not null) continue;
+            var isConfigured = configuration.Tickets.Any(each => each.Ticket == name.Owner);
+            if (!isConfigured) continue;
             hasChanged = true;
             if (value is null) _states.Remove(name.Owner);
             else _states[name.Owner] = value;
@@ -74,7 +77,8 @@ internal sealed class TicketStates(ClusterConfiguration configuration)
     {
         All =
         [
-            .. _states.Select(each => new TicketState(each.Key, Granted: true, each.Value != AttributeName.Granted)),
+            .. _states.Select(
+                each => new TicketState(each.Key, Granted: true, Standby: each.Value != AttributeName.Granted)),
             .. _leases.Where(each => each.State == LeaseState.Held)
                 .Select(each => new TicketState(each.Ticket, Granted: true, Standby: false)),
         ];

@@ -58,10 +58,10 @@ internal sealed class ActionGraph(int capacity)
     }
 
     /// <summary>
-    /// Propagates only impossibility. This must run before <see cref="PropagateFlags"/>, because a requirement is never
-    /// withdrawn. Otherwise a start could first require the restart of its followers, and only then prove impossible.
-    /// The followers would restart for nothing, and again in each later plan
-    /// (scenario an-instance-that-cannot-start-restarts-nothing).
+    /// Propagates only impossibility. This must run before <see cref="PropagateFlags"/>, because a step that has become
+    /// required stays required. Otherwise a start could first require the restart of its followers, and only then prove
+    /// impossible. The followers would restart for nothing, and again in each later plan
+    /// (scenario <c>an-instance-that-cannot-start-restarts-nothing</c>).
     /// </summary>
     public void PropagateImpossibility()
     {
@@ -140,8 +140,8 @@ internal sealed class ActionGraph(int capacity)
     }
 
     /// <summary>
-    /// Marks a step as required, unless it is fixed: a step that the cluster must not execute. An earlier reason is
-    /// kept.
+    /// Marks a step as required, and records why unless it has a reason already. A step that the cluster must not
+    /// execute (<c>IsFixed</c>) is left as it is.
     /// </summary>
     public void Require(ClusterAction action, string reason, Instance? cause = null)
     {

@@ -46,7 +46,7 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
     /// <summary>The name of the step, such as <c>start</c>, <c>monitor</c> or <c>reboot</c>.</summary>
     public string Task { get; } = task;
 
-    /// <summary>The agent action. Null for a pseudo-action, and for the steps that only a CIB has.</summary>
+    /// <summary>The agent action. Null for a pseudo-action, and for steps only of Pacemaker configurations.</summary>
     public AgentAction? Action { get; set; }
 
     public Instance? Instance { get; } = instance;
@@ -101,8 +101,9 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
     }
 
     /// <summary>
-    /// Returns the indexes of all steps that wait for this one, directly or not. A link from one of them would close a
-    /// cycle.
+    /// Returns the indexes of all steps that wait for this one, directly or not. A link from one of them to this step
+    /// would close a cycle. Only planned steps count, and the pseudo-actions with a minimum of predecessors, which take
+    /// part in the execution order without being required.
     /// </summary>
     public SortedSet<int> FindTransitiveSuccessors()
     {
@@ -125,7 +126,8 @@ internal sealed class ClusterAction(int index, string task, Instance? instance, 
             indexes ??= [];
             indexes.Add(first.ExecutionIndex);
         }
-        return indexes is { Count: > 1 } ? [.. indexes.Order().Distinct()] : indexes?.ToArray() ?? [];
+        if (indexes is null) return [];
+        return indexes.Count > 1 ? [.. indexes.Order().Distinct()] : indexes.ToArray();
     }
 
     public override string ToString() => $"{Instance?.Id}_{Task}_{IntervalMs}@{Node}";

@@ -17,8 +17,9 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
     public void Apply()
     {
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
-        // Count, unlike Any, calls the method for every resource, which is needed for its effects.
-        if (state.Resources.Count(ForbidViolatingStarts) > 0) graph.PropagateImpossibility();
+        var hasChanged = false;
+        foreach (var resource in state.Resources) hasChanged |= ForbidViolatingStarts(resource);
+        if (hasChanged) graph.PropagateImpossibility();
         while (ForbidDependentsOfImpossibleSteps()) graph.PropagateImpossibility();
     }
 
@@ -26,11 +27,17 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
     /// Forbids the steps of all dependents whose primary cannot start or be promoted. Returns true if a step was newly
     /// forbidden.
     /// </summary>
-    public bool ForbidDependentsOfImpossibleSteps() => state.Primitives.Count(ForbidDependentsOf) > 0;
+    public bool ForbidDependentsOfImpossibleSteps()
+    {
+        var hasChanged = false;
+        foreach (var primitive in state.Primitives) hasChanged |= ForbidDependentsOf(primitive);
+        return hasChanged;
+    }
 
     /// <summary>
-    /// Forbids starts that violate a mandatory colocation, and returns true if it forbade any. Placement honours such
-    /// colocations, except in a cycle of them and for a group member behind one that cannot be moved.
+    /// Forbids starts that violate a mandatory colocation, and returns true if it forbade any. Placement normally
+    /// honours such colocations. It fails to if they form a cycle, or if a group member follows a member that cannot be
+    /// moved.
     /// </summary>
     private bool ForbidViolatingStarts(Instance resource)
     {
@@ -127,8 +134,9 @@ internal sealed class ColocationEnforcer(ClusterState state, ActionGraph graph, 
     }
 
     /// <summary>
-    /// Returns the colocations that depend on the primary or on its clone. Those of its group count too if the primary
-    /// is the first member and is not running, because the group cannot start without it. Pacemaker ignores those.
+    /// Returns the colocations that depend on the primary or on its clone. If the primary is the first member of a
+    /// group and is not running, then the group cannot start without it, so the colocations that depend on the group
+    /// are returned too. Pacemaker ignores the group's colocations (<c>IdleGroupIsCompany</c>).
     /// </summary>
     private IEnumerable<Colocation> GetDependentColocations(Instance primary)
     {

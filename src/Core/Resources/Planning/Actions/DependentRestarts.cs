@@ -8,12 +8,16 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class DependentRestarts(MandatoryOrders orders, ILookup<int, Instance> instances, Transition transition)
 {
     /// <summary>Requires the missing stops and demotions. Returns true if a step has newly become required.</summary>
+    /// <remarks>The lookup <c>instances</c> gives the instances of a resource by the resource's index.</remarks>
     public bool RequireDependentStops()
     {
         var hasChanged = false;
         foreach (var need in orders.All)
         {
-            if (!need.IsSymmetrical || !(need.IsLocal || need.HasSoleProvider)) continue;
+            // A user must end with one instance of its provider only if no other instance can serve the user: the order
+            // applies within one node, or there is only one provider. A one-way order demands no stop at all.
+            var dependsOnOneInstance = need.IsLocal || need.HasSoleProvider;
+            if (!need.IsSymmetrical || !dependsOnOneInstance) continue;
             foreach (var provider in instances[need.Providers[0].Resource])
                 foreach (var providerStep in GetPlannedStopsOrDemotions(provider, need.Providers[0]))
                     hasChanged |= RequireStopsOfUsers(need, provider, providerStep);
@@ -26,9 +30,11 @@ internal sealed class DependentRestarts(MandatoryOrders orders, ILookup<int, Ins
     private IEnumerable<ClusterAction> GetPlannedStopsOrDemotions(Instance provider, ResourceRole role)
     {
         var steps = transition.Steps.GetSteps(provider);
-        if (!Array.Exists(steps.Stops, stop => stop.IsPlanned) && steps.Demotes is []) return [];
-        if (MigrationSteps.IsMigrationPlanned(steps)) return [];
+        var mayEnd = Array.Exists(steps.Stops, stop => stop.IsPlanned) || steps.Demotes is not [];
+        if (!mayEnd || MigrationSteps.IsMigrationPlanned(steps)) return [];
+        // The promoted role ends with the demotion. For a failed provider, the stop counts instead.
         var ends = role.IsPromoted && !provider.IsFailed ? steps.Demotes : steps.Stops;
+        // A stop on a leftover node only cleans up after an earlier migration, so it ends no service.
         return ends.Where(
             providerStep => providerStep.IsPlanned && !provider.LeftoverNodes.Contains(providerStep.Node));
     }

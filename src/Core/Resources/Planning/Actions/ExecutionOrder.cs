@@ -18,7 +18,8 @@ internal static class ExecutionOrder
         var pendingPredecessors = new int[graph.Actions.Count];
         var ordered = new ClusterAction[count];
         var orderedCount = 0;
-        // Steps that the scan skipped, and that have become ready since.
+        // The main loop scans the steps once, by index. This queue has the steps that were not ready when the scan
+        // passed them, and that have become ready since.
         var readyBehindScan = new PriorityQueue<ClusterAction, int>();
         foreach (var action in graph.Actions) isInPlan[action.Index] = IsInPlan(action);
         foreach (var action in graph.Actions)
@@ -57,13 +58,15 @@ internal static class ExecutionOrder
     }
 
     /// <summary>
-    /// Whether a step takes part in the order. This includes the pseudo-action at which resources ordered after a clone
-    /// wait, although no step requires it. Otherwise an address would start before its database is promoted.
+    /// Whether a step takes part in the order. Besides the planned steps, this includes a possible gate that follows a
+    /// planned step. A gate is the pseudo-action at which resources ordered after a clone wait, and no step requires
+    /// it. Without the gate, an address would start before its database is promoted.
     /// </summary>
     private static bool IsInPlan(ClusterAction action)
     {
-        if (action.IsPlanned || action is not { MinPossiblePredecessors: > 0, IsPossible: true })
-            return action.IsPlanned;
+        if (action.IsPlanned) return true;
+        var isPossibleGate = action is { MinPossiblePredecessors: > 0, IsPossible: true };
+        if (!isPossibleGate) return false;
         foreach (var (predecessor, _) in action.Predecessors)
             if (predecessor.IsPlanned)
                 return true;

@@ -21,7 +21,9 @@ internal sealed class FencingSteps
         foreach (var node in state.Nodes)
         {
             if (!node.IsUnclean || state.Options.Maintenance) continue;
+            // A guest is fenced even if fencing is disabled, because stopping its container is enough.
             if (!state.Options.FencingEnabled && node.Kind != NodeKind.Guest) continue;
+            // When Pacemaker's behaviour is imitated, no node is fenced unless some resource is managed.
             if (state.HasQuirk(Quirk.FencingNeedsResources) && !state.Resources.Exists(Placement.IsManaged)) continue;
             var fence = graph.Add(
                 state.Options.FencingAction, instance: null, node, isRequired: true, node.FenceReason ?? "unclean");

@@ -116,7 +116,7 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         OrderConstraint constraint, Instance first, string firstTask, Instance then, string thenTask)
     {
         Invariant.That(first != then);
-        // Of two constraints for the same steps the first one counts.
+        // If two constraints order the same steps, only the first one counts.
         _seenConstraints ??= new SortedSet<string>(StringComparer.Ordinal);
         if (!_seenConstraints.Add($"{first.Id} {firstTask} {then.Id} {thenTask}")) return;
         LinkResources(first, firstTask, then, thenTask, ChooseLink(constraint, first, then), constraint.RequireAll);
@@ -124,7 +124,8 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         if (!constraint.Symmetrical) return;
         firstTask = OrderConstraint.Inverse(firstTask);
         thenTask = OrderConstraint.Inverse(thenTask);
-        // The inverse of an order of two stops is an order of two starts, with its restarts.
+        // The tasks are now the inverse ones. If the constraint orders two stops, then its inverse orders two starts,
+        // and the follower restarts with the first resource as in any order of starts.
         var causesRestarts = !StopOrder.IsStopOrDemote(firstTask) && !StopOrder.IsStopOrDemote(thenTask)
             && !state.HasQuirk(Quirk.StopOrdersRestartNothing);
         var mandatoryLink = causesRestarts ? MandatoryLink : Link.NeedsFirst;
@@ -167,7 +168,8 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         }
 
         // As the follower, a bundle starts and stops with its containers, and changes roles with the resource inside.
-        if (then.Kind == ResourceKind.Bundle) then = then.Children[thenTask is "start" or "stop" ? 0 : ^1];
+        if (then.Kind == ResourceKind.Bundle)
+            then = thenTask is "start" or "stop" ? then.Children[0] : then.Children[^1];
         var isStartOrPromote = firstTask is "start" or "promote";
         // An interleaved clone follows the start or promotion of a clone that has no clone-min.
         if (first.Clone is { Min: 0 } && then.Clone is { IsInterleaved: true } && isStartOrPromote && requiresAll)
@@ -324,9 +326,10 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
             foreach (var thenPrimitive in GetOrderedPrimitives(then))
             foreach (var before in firstSteps)
             foreach (var after in GetSteps(thenPrimitive).GetStepsForTask(thenTask))
-                ClusterAction.Connect(
-                    before, after,
-                    blocksOtherNodes || before.Node == after.Node ? effectiveLink : effectiveLink & ~Link.NeedsFirst);
+            {
+                var canBlock = blocksOtherNodes || before.Node == after.Node;
+                ClusterAction.Connect(before, after, canBlock ? effectiveLink : effectiveLink & ~Link.NeedsFirst);
+            }
         }
     }
 }

@@ -15,8 +15,9 @@ internal sealed class OrderSetLinker(ClusterState state, ActionGraph graph, Orde
         foreach (var set in constraint.Sets)
         {
             var members = ResolveMembers(set);
-            for (var index = 1; index < members.Count && set.Sequential; index++)
-                orders.AddConstraint(constraint, members[index - 1], GetTask(set), members[index], GetTask(set));
+            if (set.Sequential)
+                for (var index = 1; index < members.Count; index++)
+                    orders.AddConstraint(constraint, members[index - 1], GetTask(set), members[index], GetTask(set));
             if (previous is not null) LinkAdjacentSets(constraint, previous, set);
             previous = set;
         }
@@ -37,7 +38,8 @@ internal sealed class OrderSetLinker(ClusterState state, ActionGraph graph, Orde
         var laterMembers = ResolveMembers(later);
         if (!earlier.RequireAll)
         {
-            // A stop or a demotion that has no step is done already.
+            // Any one member of the earlier set is enough. A member that has no stop or demotion step has ended
+            // already, so the later set need not wait at all.
             var isStopOrDemote = GetTask(earlier) is "stop" or "demote";
             if (isStopOrDemote && earlierMembers.Exists(earlierMember => HasNoStep(earlierMember, GetTask(earlier))))
                 return;
@@ -49,14 +51,15 @@ internal sealed class OrderSetLinker(ClusterState state, ActionGraph graph, Orde
             foreach (var laterMember in laterMembers.SelectMany(each => each.Primitives))
                 foreach (var action in orders.GetSteps(laterMember).GetStepsForTask(GetTask(later)))
                     ClusterAction.Connect(gate, action, Link.NeedsFirst);
-            // The inverse order of the stops is only recorded. No link is added for it.
+            // The inverse order of the stops is only recorded in AppliedOrders. No link is added for it.
             if (constraint.Symmetrical && (GetTask(earlier), GetTask(later)) is ("start", "start"))
                 orders.AppliedOrders.AddRange(from earlierMember in earlierMembers from laterMember in laterMembers
                     select (laterMember, "stop", earlierMember, "stop"));
             return;
         }
 
-        // In a sequential set the last member stands for all before it.
+        // The later set waits for all members of the earlier one. The members of a sequential set are already linked
+        // to each other, so only the last member of the earlier set, and the first of the later set, need a link.
         foreach (var earlierMember in earlier.Sequential ? earlierMembers.TakeLast(1) : earlierMembers)
             foreach (var laterMember in later.Sequential ? laterMembers.Take(1) : laterMembers)
                 if (earlierMember != laterMember)

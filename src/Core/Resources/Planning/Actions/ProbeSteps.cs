@@ -64,8 +64,8 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
     private void AddAnonymousCloneProbes(Instance clone, Node node)
     {
         Invariant.That(clone.Children.Length > 0);
-        // An instance may be a group. Probe each of its members, as listed by the first instance, unless the node
-        // already knows that member of some instance. Prefer the instance that is placed on the node.
+        // An instance may be a group, so go through the members of the first instance. A member needs no probe if its
+        // state on the node is known for any instance. Otherwise probe it, preferably in the instance placed there.
         foreach (var part in clone.Children[0].Primitives)
         {
             Instance? instanceOnNode = null;
@@ -114,10 +114,11 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
     {
         graph.Forbid(probe, "the node is still joining");
         if (instance.EnclosingClone is not { Clone: { } settings } clone) return;
-        // Any instance may be active on the joining node, so the starts of the other instances (the peers) need this
-        // impossible probe, which forbids them. That even stops peers that are running. The peers are exempt if:
+        // Any instance may be active on the joining node. So make the starts of the other instances (the peers) depend
+        // on this impossible probe. That forbids their starts, and even stops the peers that are running.
+        // The peers may run all the same in two cases:
         // - the clone is unique, and the probed instance is known to be active elsewhere;
-        // - the clone is anonymous, and any instance is active. Pacemaker does not exempt a cloned group.
+        // - the clone is anonymous, and any instance is active. Pacemaker does not allow this for a cloned group.
         var stopsClonedGroup = state.HasQuirk(Quirk.JoiningNodeStopsGroups) && instance.Parent != clone;
         var mayPeersRun = settings.IsUnique
             ? instance.IsActive

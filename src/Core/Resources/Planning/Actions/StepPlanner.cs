@@ -46,9 +46,10 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             graph.Forbid(steps.Promote, "unmanaged");
         if (instance.Target is not null && FindQuorumRefusal(instance, staysOnNode: true) is { } refusal)
             graph.Forbid(steps.Start, refusal);
-        // Add impossible stops, which hold back the stops that are ordered after them. For a blocked or frozen resource
-        // they go into Stops, which all orders use. For any other group member they go into BlockedStops, which holds
-        // back the earlier members: a group stops from its last member backwards, and never past one that must run.
+        // Add impossible stops, which hold back the stops that are ordered after them.
+        // - For a blocked or frozen resource they go into Stops, so they affect every order.
+        // - For any other group member they go into BlockedStops, so they affect only the earlier members of the group.
+        //   A group stops from its last member backwards, and never past a member that must keep running.
         var isGroupMember = instance.Parent is { Kind: ResourceKind.Group };
         var blocksAllStops = instance.IsBlocked || instance.IsFrozen;
         if (!blocksAllStops && !isGroupMember) return;
@@ -77,12 +78,16 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         foreach (var node in instance.LeftoverNodes) AddStop(instance, node, isRequired: true, reason, steps);
         var mustStart = mustStop || !instance.IsActive || instance.IsStarting;
         AddStart(instance, mustStart, staysOnNode, steps);
-        if (steps.Start is { } arrival && MigrationSteps.CanMigrate(instance)
-            && !(state.HasQuirk(Quirk.LeftoverPreventsMigration) && instance.LeftoverNodes is [_, ..]))
-            arrival.IsMigration = true;
+        if (steps.Start is { } migratingStart && MigrationSteps.CanMigrate(instance))
+        {
+            var isPreventedByLeftover =
+                state.HasQuirk(Quirk.LeftoverPreventsMigration) && instance.LeftoverNodes is [_, ..];
+            if (!isPreventedByLeftover) migratingStart.IsMigration = true;
+        }
         AddPromotion(instance, mustStop, staysOnNode, steps);
         if (steps.Start is not { } start) return;
-        // With stop_unexpected, only the other copies stop, and the one on the target keeps running.
+        // With multiple-active=stop_unexpected, only the other copies stop. The copy on the target keeps running, so
+        // its stop and start become pseudo-actions, which no node executes.
         var keepsExpectedCopy = !staysOnNode && !needsRestart && instance.Meta["multiple-active"] == "stop_unexpected";
         if (keepsExpectedCopy && steps.FindStopOn(target) is { } targetStop)
         {
@@ -92,7 +97,9 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
 
         foreach (var stop in steps.Stops)
         {
-            if (instance.LeftoverNodes.Contains(stop.Node ?? throw new InvalidOperationException())) continue;
+            var stopNode = stop.Node ?? throw new InvalidOperationException();
+            // The start does not wait for a stop that only cleans up after an earlier migration.
+            if (instance.LeftoverNodes.Contains(stopNode)) continue;
             ClusterAction.Connect(stop, start, ChooseStopToStartLink(stop, instance, staysOnNode));
             // If the resource runs on its target but its start proves impossible, it must be stopped there.
             if (staysOnNode && stop.Node == target) start.Fallback = stop;
@@ -212,9 +219,12 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         fencing.OrderPromotionAfterFencing(promote);
         foreach (var demote in steps.Demotes)
         {
-            if (!shouldBePromoted || instance.IsFailed)
-                graph.Require(demote, shouldBePromoted ? "failed" : "no longer promoted");
-            if (!shouldBePromoted) continue;
+            if (!shouldBePromoted)
+            {
+                graph.Require(demote, "no longer promoted");
+                continue;
+            }
+            if (instance.IsFailed) graph.Require(demote, "failed");
             // An instance that is promoted again in place is demoted first, and the two steps require each other. In
             // Pacemaker the promotion does not require the demotion.
             var repromotionLink =

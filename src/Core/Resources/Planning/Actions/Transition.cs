@@ -43,12 +43,13 @@ internal sealed class Transition
     {
         Orders.LinkAll();
         Graph.PropagateImpossibility();
-        // Pacemaker has no such limit, because there a clone does all its demotions before any promotion.
+        // Pacemaker needs no check of promoted-max here, because there a clone does all its demotions before any
+        // promotion. A quirk selects Pacemaker's behaviour.
         if (!_state.HasQuirk(Quirk.ChangesInPhases))
         {
-            // Count, unlike Any, calls the method for every resource, which is needed for its effects.
-            var limitedClones = _state.Resources.Count(ForbidExcessPromotions);
-            if (limitedClones > 0) Graph.PropagateImpossibility();
+            var isAnyCloneAtLimit = false;
+            foreach (var resource in _state.Resources) isAnyCloneAtLimit |= ForbidExcessPromotions(resource);
+            if (isAnyCloneAtLimit) Graph.PropagateImpossibility();
         }
         var colocations = new ColocationEnforcer(_state, Graph, Steps);
         colocations.Apply();

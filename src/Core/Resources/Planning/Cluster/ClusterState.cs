@@ -57,7 +57,8 @@ internal sealed class ClusterState
     public required Func<Instance, Node, int?> PromotionScoreOf { get; init; }
 
     /// <summary>
-    /// Whether a fence device exists. One removed from the configuration counts as long as a node has a record of it.
+    /// Whether a fence device (a resource of the class <c>stonith</c>) exists. A device that was removed from the
+    /// configuration counts as long as a node has a record of it.
     /// </summary>
     private bool HasFenceDevice => _hasFenceDevice ??= Input.Resources.Any(IsFenceDevice)
         || Input.Status.Any(node => node.Resources.Any(record => record.Class == "stonith"));
@@ -72,7 +73,7 @@ internal sealed class ClusterState
     /// <summary>Whether this partition may fence the node. Without quorum it may fence only its own members.</summary>
     /// <remarks>
     /// A guest (a remote node inside a container resource) needs no device, because it ends with its container. So each
-    /// host of the container must be online to stop it, or must itself be a node that can be fenced.
+    /// host of the container must be online to stop the container, or must itself be a node that can be fenced.
     /// </remarks>
     public bool CanFence(Node node)
     {

@@ -9,7 +9,8 @@ namespace Ocf.Resources.Scheduling;
 /// The scheduler plans both Ocf clusters and Pacemaker configurations (CIBs). A record is what a node has stored about
 /// a resource. The instances of an anonymous clone are interchangeable, and those of a unique clone are not. A remote
 /// node is reached through a connection resource. A guest is a remote node inside a container resource. A bundle runs
-/// one resource in several containers, called its replicas.
+/// one resource in several containers, called its replicas. The parts that are generated for a bundle, such as its
+/// containers and addresses, have <c>Definition.IsImplied</c> set.
 /// </remarks>
 internal sealed class Instance(
     ResourceDefinition definition, string id, Instance? parent, ResourceSettings settings, int nodeCount)
@@ -21,7 +22,7 @@ internal sealed class Instance(
 
     public ResourceDefinition Definition { get; } = definition;
 
-    /// <summary>A unique id. That of an instance of a clone ends with its number.</summary>
+    /// <summary>A unique id. The id of a clone's instance ends with the instance's number.</summary>
     public string Id { get; } = id;
 
     public Instance? Parent { get; } = parent;
@@ -218,7 +219,8 @@ internal sealed class Instance(
     {
         get
         {
-            // The container is the second child if an address precedes it. Otherwise the second is the connection.
+            // A replica is [address, container, connection] or [container, connection]. Only the connection has a
+            // RemoteNode, so a second child without one is the container.
             var isReplicaWithAddress = Definition.IsImplied && Children is [_, { RemoteNode: null }, ..];
             return Primitives[isReplicaWithAddress ? 1 : 0];
         }
@@ -267,7 +269,8 @@ internal sealed class Instance(
         var isBan = score <= Score.MinusInfinity;
         Scores[node.Index] = Score.Add(Scores[node.Index], score);
         if (isBan && !wasBanned) ClearBanReason(node.Index);
-        if (isBan || (score < 0 && !wasBanned)) RecordBanReason(node, reason);
+        var isPenaltyOnAllowedNode = score < 0 && !wasBanned;
+        if (isBan || isPenaltyOnAllowedNode) RecordBanReason(node, reason);
     }
 
     /// <summary>Records a reason why the resource avoids the node, without changing its score.</summary>

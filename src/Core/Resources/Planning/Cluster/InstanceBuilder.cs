@@ -64,9 +64,10 @@ internal sealed class InstanceBuilder(ClusterState state)
             ?? Array.Find(clone.Children, child => child.Primitives.Any(each => each.RunningOn.Contains(node)));
         if (instanceOnNode is not null && !GetPrimitive(instanceOnNode, definitionId).RunningOn.Contains(node))
             return GetPrimitive(instanceOnNode, definitionId);
-        var idleInstance = instanceOnNode is null || !isActive
-            ? Array.Find(clone.Children, child => child.Primitives.All(each => !each.IsActive))
-            : null;
+        var isSecondActiveCopy = instanceOnNode is not null && isActive;
+        var idleInstance = isSecondActiveCopy
+            ? null
+            : Array.Find(clone.Children, child => child.Primitives.All(each => !each.IsActive));
         if (idleInstance is not null) return GetPrimitive(idleInstance, definitionId);
         return isActive ? GetPrimitive(AddOrphan(clone, clone.Children.Length), definitionId) : null;
     }

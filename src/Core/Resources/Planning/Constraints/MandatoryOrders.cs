@@ -89,10 +89,11 @@ internal sealed class MandatoryOrders
     private IEnumerable<OrderRequirement> GetRequirements(OrderConstraint order)
     {
         var isFirstStopOrDemote = StopOrder.IsStopOrDemote(order.FirstAction);
+        // An order between a start and a stop applies only if both happen, so it requires nothing.
         if (isFirstStopOrDemote != StopOrder.IsStopOrDemote(order.ThenAction)) return [];
         if (!isFirstStopOrDemote)
         {
-            // "Start first, then start then": the first member of Then needs the last member of First.
+            // The order starts First before Then, so the first member of Then needs the last member of First.
             var providers = order.Firsts.Select(id => ResolveRole(id, member: ^1, order.FirstAction));
             return [CreateRequirement(order, ResolveRole(order.Then, member: 0, order.ThenAction), [.. providers])];
         }
@@ -104,7 +105,10 @@ internal sealed class MandatoryOrders
         return [CreateRequirement(order, user, [ResolveRole(order.Then, member: ^1, order.ThenAction)])];
     }
 
-    /// <summary>Creates a requirement. Only one with a single provider gets more than the default options.</summary>
+    /// <summary>
+    /// Creates a requirement. Options such as <c>IsLocal</c> and <c>MinInstances</c> are derived only if there is a
+    /// single provider; with several, they keep their defaults.
+    /// </summary>
     private OrderRequirement CreateRequirement(OrderConstraint order, ResourceRole user, ResourceRole[] providers)
     {
         var requirement =

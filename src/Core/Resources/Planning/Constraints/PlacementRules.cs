@@ -5,13 +5,15 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// A hard constraint for the placement search. The dependent role may run on a node only if one of the primaries runs
-/// in the same place. With <c>IsAntiColocation</c> it may run there only if none does.
+/// in the same place (see <paramref name="Attribute"/>). With <c>IsAntiColocation</c> it may run there only if none
+/// does. "Primary" means the other side of the constraint here, and not the promoted role.
 /// </summary>
 /// <param name="Attribute">
 /// Nodes with the same value of this attribute count as one place. Null if the primary may run on any node.
 /// </param>
 internal sealed record PlacementRule(ResourceRole Dependent, ResourceRole[] Primaries, string? Attribute)
 {
+    /// <summary>The built-in attribute with the node's name, which makes each node a place of its own.</summary>
     public const string SameNode = "#uname";
 
     public bool IsAntiColocation { get; init; }
@@ -106,8 +108,8 @@ internal sealed class PlacementRules
         };
         if (!needsReplica) return [rule];
 
-        // The dependent needs an unpromoted instance: a node where the primary runs, but is not promoted. That cannot
-        // be expressed by attribute, because one value may cover nodes with both roles.
+        // The dependent needs an unpromoted instance. That takes two rules: run where the primary runs, and avoid where
+        // it is promoted. This fails with a node attribute, because one value may cover nodes with both roles.
         var promoted = primary with { IsPromoted = true };
         if (IsUniqueClonePromotedRole(promoted) || colocation.NodeAttribute is not null) return [];
         return [rule, rule with { Primaries = [promoted], IsAntiColocation = true }];
