@@ -5,15 +5,16 @@ namespace Ocf.Groups;
 /// <summary>One member of a process group in the <see cref="GroupTable"/>.</summary>
 /// <param name="Text">The text that describes the member.</param>
 /// <param name="Rules">The rules of the group when the member joined.</param>
-/// <param name="Donor">The member that it has asked for the state.</param>
-/// <param name="StateRequestNumber">The number of the item with which it last asked for the state.</param>
+/// <param name="Donor">The other member that this member has asked for the group's shared state.</param>
+/// <param name="StateRequestNumber">The number of this member's last request for that state.</param>
 internal sealed record MemberEntry(
     Payload Text, GroupRules Rules, MemberState State, ProgramCall Donor = default, ulong StateRequestNumber = 0,
     ProgramProcess? Process = null);
 
 /// <summary>
-/// The members of all groups (paper 4.3.1). The table is derived from the total order alone, so nodes of a view that
-/// have delivered the same items have the same table.
+/// The members of all process groups (paper 4.3.1). Joins and leaves are items in the view's total order of messages,
+/// and nothing else changes the table. So nodes of a view that have delivered the same items have the same table.
+/// A member is a client here, and its id is a <see cref="ProgramCall"/>.
 /// </summary>
 internal sealed class GroupTable
 {
@@ -34,7 +35,10 @@ internal sealed class GroupTable
     /// </summary>
     public GroupRules? RulesOf(string group) => _groups.TryGetValue(group, out var entry) ? entry.Rules : null;
 
-    /// <summary>Returns a member that can give the state of the group to others; null if there is none.</summary>
+    /// <summary>
+    /// Returns a member that has the group's shared state (<c>MemberState.Kept</c>), and so can give it to a new
+    /// member; null if there is none.
+    /// </summary>
     public ProgramCall? FindStateDonor(string group)
     {
         foreach (var (id, member) in MembersOf(group))
@@ -76,7 +80,7 @@ internal sealed class GroupTable
         if (!MembersOf(group).TryGetValue(id, out var member)) return null;
         var changed = change(member);
         _groups[group].Members[id] = changed;
-        Invariant.That(changed.Rules == member.Rules); // A member's rules stand for the group's.
+        Invariant.That(changed.Rules == member.Rules); // The group's rules are derived from those of its members.
         return changed;
     }
 
@@ -102,6 +106,7 @@ internal sealed class GroupTable
         foreach (var (group, entry) in _groups)
         {
             var members = entry.Members;
+            // Tuples compare element by element, and true is greater than false. On a tie the first member wins.
             var rules = members.Values.Select(member => member.Rules)
                 .MaxBy(candidate => (candidate.Quorum != GroupQuorumRule.None, candidate != default));
             ProgramCall[] gone = [.. members.Keys.Where(member => members[member].Rules != rules)];

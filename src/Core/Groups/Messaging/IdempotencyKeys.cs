@@ -22,10 +22,12 @@ internal sealed class IdempotencyKeys(string nodeName)
     public PendingSend? Admit(SayInGroup request, ulong incarnation, Effects effects)
     {
         var pendingSend = new PendingSend(request.Call, request.Messages.Count, request.NeedsQuorum);
-        // Once is the key. Node and Life name the node and incarnation that keep it.
-        if (request.Once == "") return pendingSend;
+        // Once is the idempotency key. Node and Life name the node and incarnation that keep the key.
+        var hasKey = request.Once != "";
+        if (!hasKey) return pendingSend;
         if (request.Node != nodeName || request.Life != incarnation)
         {
+            // Another node or incarnation keeps the key, so this one cannot know whether the message was sent.
             var lacksNodeOrIncarnation = request.Node == "" || request.Life == 0;
             pendingSend.Complete(lacksNodeOrIncarnation ? GroupOutcome.Invalid : GroupOutcome.Unknown, effects);
             return null;
@@ -35,23 +37,26 @@ internal sealed class IdempotencyKeys(string nodeName)
         var key = $"{request.Group.Length} {request.Group}{request.Once}";
         if (!_sendsByKey.TryGetValue(key, out var original))
         {
+            // The key is new. Make room for it by forgetting the oldest key.
             if (_keysOldestFirst.Count == MaxKeys) _sendsByKey.Remove(_keysOldestFirst.Dequeue());
             _keysOldestFirst.Enqueue(key);
         }
         else if (original.Outcome is null)
         {
-            // Only the newest call waits for the outcome, so retries use no extra memory.
+            // The original is still in progress. End its call and let the retry wait in its place, so that retries use
+            // no extra memory.
             effects.Answer(original.Call, new SaidInGroup(GroupOutcome.Unknown));
             original.Call = request.Call;
             return null;
         }
         else if (original.Outcome is GroupOutcome.Done or GroupOutcome.Unknown)
         {
+            // The original was sent, or may have been, so repeat its outcome.
             pendingSend.Complete(original.Outcome.Value, effects);
             return null;
         }
 
-        // A refused request has sent nothing, so its retry is treated as new.
+        // Either the key is new, or the original was refused. A refused request has sent nothing, so send the retry.
         _sendsByKey[key] = pendingSend;
         Invariant.That(_sendsByKey.Count == _keysOldestFirst.Count);
         return pendingSend;

@@ -3,9 +3,14 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// This node's buffer of the total order of one view. It keeps the items that some member may still lack, so that
-/// members that leave the view together can end at the same position.
+/// This node's buffer of the total order of one view: the sequence of items (messages, joins and leaves of process
+/// groups) that all members deliver. It keeps the items that some member may still lack, so that members that leave
+/// the view together can end at the same position.
 /// </summary>
+/// <remarks>
+/// Positions count from one. An item is stable once all members have it. An item that is marked as safe is delivered
+/// only when it is stable.
+/// </remarks>
 internal sealed class ItemStream(OrderId id)
 {
     private readonly List<GroupItem> _items = [];
@@ -38,8 +43,8 @@ internal sealed class ItemStream(OrderId id)
         Stable = Math.Max(Stable, stable);
         Invariant.That(Stable <= Received);
         var unneeded = (int)(Math.Min(Stable, Delivered) - _trimmedCount);
-        // Trim once a quarter of the items is unneeded. Batches limit the moves, but trimming early matters too,
-        // because the garbage collector copies whatever is still kept.
+        // Trim once a quarter of the items is unneeded. Trimming more often would shift the rest of the list too often.
+        // Trimming less often would make the garbage collector copy many items that are no longer needed.
         if (4 * unneeded < _items.Count) return;
         _items.RemoveRange(0, unneeded);
         _trimmedCount += (ulong)unneeded;

@@ -5,6 +5,10 @@ namespace Ocf.Groups;
 /// <summary>
 /// Tracks the multi-part messages that have begun in the total order and not yet ended (paper 4.3.3).
 /// </summary>
+/// <remarks>
+/// Each part is an item in the order. Its <c>IsPart</c> means that more parts follow, and its <c>IsRest</c> that it
+/// continues an earlier part. A client has at most one unfinished message in a group, so the two identify the message.
+/// </remarks>
 internal sealed class LongMessageTracker(SubscriptionList subscriptions)
 {
     private readonly List<(string Group, ProgramCall From)> _unfinished = [];
@@ -18,8 +22,8 @@ internal sealed class LongMessageTracker(SubscriptionList subscriptions)
     public IReadOnlyList<(string Group, ProgramCall From)> Unfinished => _unfinished;
 
     /// <summary>
-    /// Whether the group has an unfinished message that only one side of an earlier partition receives. No state may be
-    /// transferred to the other side until it ends.
+    /// Whether the group has an unfinished message that began before partitions merged. Only the sender's former
+    /// partition receives that message, so the group's shared state must not be transferred until the message ends.
     /// </summary>
     public bool HasMessageSpanningMerge(string group) => _spanningMerge.Exists(message => message.Group == group);
 
@@ -33,7 +37,8 @@ internal sealed class LongMessageTracker(SubscriptionList subscriptions)
         // If a continuation is the first part that this node sees, the beginning is missing.
         StartTracking(item, lacksPart: item.IsRest);
         var isWhole = !_withMissingPart.Contains((item.Group, item.From));
-        if (!item.IsPart) StopTracking(item.Group, item.From);
+        var isLastPart = !item.IsPart;
+        if (isLastPart) StopTracking(item.Group, item.From);
         return isWhole;
     }
 
@@ -73,6 +78,7 @@ internal sealed class LongMessageTracker(SubscriptionList subscriptions)
         _withMissingPart.Remove((group, from));
         _spanningMerge.Remove((group, from));
         Invariant.That(Math.Max(_withMissingPart.Count, _spanningMerge.Count) <= _unfinished.Count);
+        // A client that joined in the middle of this message has been skipping its parts, and can now stop doing so.
         foreach (var subscription in subscriptions.GetByGroup(group)) subscription.SendersOfMissedMessages.Remove(from);
         return true;
     }

@@ -8,10 +8,14 @@ namespace Ocf.Groups;
 /// clients on this node.
 /// </summary>
 /// <remarks>
-/// A member here is a client in a group. A client normally joins with one <c>Joined</c> item. If the group's rule
-/// <c>AsksMembers</c> is set, that item only asks the members. The first to answer sends <c>Allowed</c> or
-/// <c>Refused</c>, and after <c>Allowed</c> the client's node sends <c>Admitted</c>, which adds the client. A local
-/// client's join is complete once it has received the member list.
+/// A member here is a client in a group, and an item is an entry in the total order, which every node handles. A client
+/// normally joins with one <c>Joined</c> item. If the group's rule <c>AsksMembers</c> is set, that item only asks the
+/// members. The first to answer sends <c>Allowed</c> or <c>Refused</c>, and after <c>Allowed</c> the client's node
+/// sends <c>Admitted</c>, which adds the client. A local client's join is complete once it has the member list.
+/// <para>
+/// A group can have a shared state. <c>MemberState.Wanted</c> means that a member waits for that state, and
+/// <c>MemberState.Kept</c> that it has it. A long message is one that is sent as several items.
+/// </para>
 /// </remarks>
 internal sealed class MemberChangeHandler(
     GroupTable table,
@@ -60,11 +64,12 @@ internal sealed class MemberChangeHandler(
         }
 
         var state = !isAnnouncement && StartsGroupState(item) ? MemberState.Kept : item.State;
+        // An announced member may be waiting for the state. The item then names its donor and its request.
         var member = new MemberEntry(
             item.Content, item.Rules, state, Donor: item.To, StateRequestNumber: item.About, Process: item.Process);
         if (!table.TryAdd(item.Group, item.From, member)) return;
         effects.Raise(new GroupSizeChanged(item.Group, table.MembersOf(item.Group).Count));
-        // The joiner itself is left out, because it finds itself in the member list that it gets below.
+        // Skip a local joiner that has no member list yet, because it finds itself in the list that it gets below.
         foreach (var subscription in subscriptions.GetByGroup(item.Group))
             if (subscription != localJoiner || subscription.HasMemberList)
                 subscription.ReportJoined(view.Id.Packed, item.From, member, wasThere: isAnnouncement, effects);
@@ -94,7 +99,8 @@ internal sealed class MemberChangeHandler(
     {
         if (subscriptions.Find(item.Group, item.To) is not { MembersAskedToAdmit: not null } subscription) return;
         Invariant.That(subscription is { IsMember: true, HasMemberList: false });
-        // Only the first answer counts, because a later refusal would leave a member without a client.
+        // Only the first answer counts. If a refusal followed an admission, the client's call would end here while the
+        // admission still added the client to the group.
         subscription.MembersAskedToAdmit = null;
         subscription.IsAdmissionPending = item.Kind == GroupItemKind.Allowed;
         if (item.Kind == GroupItemKind.Refused) EndSubscription(subscription, GroupOutcome.Refused, effects);
@@ -119,7 +125,7 @@ internal sealed class MemberChangeHandler(
         if (longMessages.Abandon(item.Group, gone, effects)) stateTransfers.RequestMissingStates(item.Group);
         if (item.Kind == GroupItemKind.Abandoned || !table.Remove(item.Group, gone)) return;
         ReportGone(item.Group, [new MemberGone(gone, reason)], view, effects);
-        // A client that has left or died has no subscription any more, so one that is found here was expelled.
+        // A subscription that still exists belongs to an expelled client, because leaving or dying removes it earlier.
         if (subscriptions.Find(item.Group, gone) is { } expelled)
             EndSubscription(expelled, GroupOutcome.Expelled, effects);
     }

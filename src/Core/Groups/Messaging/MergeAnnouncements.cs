@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Merges the group membership of nodes that come from different views. Each node first announces its members, so that
-/// all later items mean the same on all nodes. Nothing else is ordered until every node has done so.
+/// Merges the process groups of nodes that come from different views. Each node first announces which of its clients
+/// are members of which groups. The announcements are items in the total order, and no other item is ordered until
+/// every node has finished announcing. All nodes thus apply the later items to the same table of groups.
 /// </summary>
 /// <remarks>
 /// The progress of the announcements is derived from the total order, so nodes that move to the next view together
@@ -19,13 +20,17 @@ internal sealed class MergeAnnouncements(GroupTable table, OutgoingItemQueue out
     private bool _isMerging;
 
     /// <summary>
-    /// Begins a new view. At this point the table has only members on the nodes that come from the same previous view.
+    /// Begins a new view, and begins a merge if its nodes come from different views. At this point the table has only
+    /// the group members on the nodes in <paramref name="together"/>.
     /// </summary>
+    /// <param name="nodes">The nodes of the new view.</param>
+    /// <param name="together">The nodes that come from the same previous view as this node.</param>
     public void BeginView(NodeSet nodes, NodeSet together)
     {
         Invariant.That(nodes.Contains(together) && !together.IsEmpty);
         if (together == nodes)
         {
+            // No new merge is needed. If an earlier one is unfinished, it continues without the nodes that have left.
             SetUnannounced(_unannounced & nodes);
             return;
         }
@@ -37,7 +42,8 @@ internal sealed class MergeAnnouncements(GroupTable table, OutgoingItemQueue out
     }
 
     /// <summary>
-    /// Whether the item may come next in the order. During a merge only announcements may, and afterwards none.
+    /// Whether the item may come next in the order. During a merge, only the announcements of nodes that have not
+    /// finished announcing may come. Outside a merge, any item but an announcement may come.
     /// </summary>
     public bool IsExpected(GroupItem item) =>
         item.IsMergeAnnouncement ? _unannounced.Contains(item.From.Node) : _unannounced.IsEmpty;

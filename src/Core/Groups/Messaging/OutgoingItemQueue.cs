@@ -10,7 +10,8 @@ namespace Ocf.Groups;
 /// An item is a message or a change in a process group. It waits as unsent until this node has its turn to send, and
 /// then as sent until it is delivered here. While partitions merge, the nodes must first announce their groups' members
 /// to each other, so all other items wait in a third queue, as held. A long message consists of several items:
-/// <c>IsPart</c> means that more follow, and <c>IsRest</c> that an earlier one has come.
+/// <c>IsPart</c> means that more follow, and <c>IsRest</c> that an earlier one has come. A safe item is one that is
+/// normally delivered only after all members of the view have received it.
 /// </remarks>
 internal sealed class OutgoingItemQueue(NodeId self)
 {
@@ -93,7 +94,7 @@ internal sealed class OutgoingItemQueue(NodeId self)
     public void EndView(Effects effects)
     {
         Invariant.That(_sent.Count == 0);
-        // A request can have several items, and has no outcome only until the first of them has completed it.
+        // A request can have several items. The test for a null outcome makes sure that it is answered only once.
         foreach (var queued in _unsent.Concat(_held))
             if (queued.Request is { NeedsQuorum: true, Outcome: null } pendingSend)
                 pendingSend.Complete(GroupOutcome.Busy, effects);

@@ -3,14 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A client's pending request to send one or more messages. Its outcome is unknown unless all its messages have the
-/// same outcome.
+/// A client's pending request to send one or more messages to a process group. The client gets one outcome for the
+/// whole request: the outcome that all its messages share, or <c>GroupOutcome.Unknown</c> if their outcomes differ.
 /// </summary>
 internal sealed class PendingSend(ClientCall call, int messageCount, bool needsQuorum = false)
 {
     // The combined outcome of the messages that have been delivered so far; null before the first.
     private GroupOutcome? _outcomeSoFar;
 
+    /// <summary>The call to answer. A retry with the same idempotency key replaces it.</summary>
     public ClientCall Call { get; set; } = call;
 
     /// <summary>The outcome that the client was sent; null until the request is answered.</summary>

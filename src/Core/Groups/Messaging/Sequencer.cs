@@ -7,12 +7,21 @@ namespace Ocf.Groups;
 /// Runs on the coordinator of the view, and grants the members their turns to send. It pauses when a member falls
 /// behind, so that no queue grows without bound. Items accumulate meanwhile, and are then sent in fewer messages.
 /// </summary>
+/// <remarks>
+/// In its turn a member sends batches of items (messages and changes of process groups), and each item gets the next
+/// position in the total order. Members confirm how far they have received. A position is stable once all have
+/// confirmed it, and an item that is marked as safe is delivered only when it is stable.
+/// </remarks>
 internal sealed class Sequencer(View view)
 {
-    /// <summary>The most batches that some member has yet to confirm. Far below what a link keeps for a peer.</summary>
+    /// <summary>
+    /// The most batches that some member has yet to confirm. A link can buffer far more messages for its peer.
+    /// </summary>
     private const int MaxUnstableBatches = 256;
 
-    /// <summary>The most turns whose end the sequencer has not seen. Their batches are not counted yet.</summary>
+    /// <summary>
+    /// The most turns whose last batch has not arrived. Their batches come on top of <see cref="MaxUnstableBatches"/>.
+    /// </summary>
     private const int MaxOpenTurns = 4;
 
     /// <summary>The most batches that the order can be ahead of a member.</summary>

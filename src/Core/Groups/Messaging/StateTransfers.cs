@@ -3,9 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Transfers a group's shared state to a joining client. Virtual synchrony makes the state the same at all members, so
-/// the new member asks any one that has it. The request is an item in the total order: the donor sends its state as of
-/// that position, and the new member continues from there.
+/// Transfers a group's shared state to a joining client. All members get the same messages in the same order (virtual
+/// synchrony), so they have the same state, and the new member can ask any one of them. The request is an item in the
+/// total order: the donor sends its state as of that position, and the new member continues from there.
 /// </summary>
 /// <remarks>
 /// <list type="number">
@@ -14,10 +14,11 @@ namespace Ocf.Groups;
 /// <item>After the last of them the new member has the state, and can be a donor itself.</item>
 /// </list>
 /// If no member has the state, the node sends <c>StateLost</c> instead, and the new member goes on without it.
-/// A long message spans several positions. A client that joins in the middle of one asks only after that message has
-/// ended, so that the state includes what the client has missed.
+/// <para>
+/// A long message is sent as several items. A client that joins in the middle of one asks only after that message has
 /// ended, so that the state includes what the client has missed. Nor is the state transferred during a long message
 /// that spans a merge, because only one of the former partitions receives that message.
+/// </para>
 /// </remarks>
 internal sealed class StateTransfers(
     GroupTable table, SubscriptionList subscriptions, OutgoingItemQueue outgoing, LongMessageTracker longMessages)
@@ -40,9 +41,12 @@ internal sealed class StateTransfers(
         var members = table.MembersOf(group);
         foreach (var subscription in subscriptions.GetByGroup(group))
         {
-            if (!members.TryGetValue(subscription.Id, out var member) || member.State != MemberState.Wanted) continue;
-            if (subscription.SendersOfMissedMessages.Count > 0 || longMessages.HasMessageSpanningMerge(group)) continue;
-            if (IsRequestInProgress(subscription, group)) continue;
+            var lacksState =
+                members.TryGetValue(subscription.Id, out var member) && member.State == MemberState.Wanted;
+            if (!lacksState) continue;
+            var mustWaitForLongMessage =
+                subscription.SendersOfMissedMessages.Count > 0 || longMessages.HasMessageSpanningMerge(group);
+            if (mustWaitForLongMessage || IsRequestInProgress(subscription, group)) continue;
             // The default value stands for no donor.
             var donor = table.FindStateDonor(group) ?? default;
             Invariant.That(donor != subscription.Id);
@@ -77,6 +81,7 @@ internal sealed class StateTransfers(
         var joiner = subscriptions.Find(item.Group, item.From);
         if (!members.ContainsKey(item.To) || longMessages.HasMessageSpanningMerge(item.Group))
         {
+            // The donor has left, or the transfer must wait for the end of a long message.
             RepeatRequest(joiner, item.To);
             return;
         }
@@ -100,8 +105,9 @@ internal sealed class StateTransfers(
         // were sent between the two requests.
         var answersLatestRequest = member.Donor == item.From && member.StateRequestNumber == item.About;
         if (member.State != MemberState.Wanted || !answersLatestRequest) return;
-        if (!item.IsPart) MarkHasState(item.Group, item.To);
-        var step = item.IsPart ? GroupStateStep.Part : GroupStateStep.Ends;
+        var isLastPart = !item.IsPart;
+        if (isLastPart) MarkHasState(item.Group, item.To);
+        var step = isLastPart ? GroupStateStep.Ends : GroupStateStep.Part;
         subscriptions.Find(item.Group, item.To)?.Send(new GroupStateTold(step, item.From, item.Content), effects);
     }
 

@@ -18,15 +18,15 @@ namespace Ocf.Groups;
 /// </list>
 /// A position is stable once all members have confirmed it. A safe item is delivered only when it is stable.
 /// <para>
-/// Because senders assign the positions, a node always has the whole order up to its own last item, and each partition
-/// delivers its own items in the same view and at the same positions as any other partition that delivers them. A
-/// sequencer that assigned positions itself could be partitioned away with positions that their senders never learn
-/// (<c>groups-registers-and-events-survive-dense-faults</c>).
+/// The senders assign the positions, and not the sequencer. A sequencer that assigned them could be partitioned away
+/// before the senders learn where their items stand (scenario
+/// <c>groups-registers-and-events-survive-dense-faults</c>). As it is, a sender always has the whole order up to its
+/// own last item. So all partitions that deliver an item do so in the same view and at the same position.
 /// </para>
 /// </remarks>
 internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, OutgoingItemQueue ownItems)
 {
-    /// <summary>The most batches in one turn, which is as many messages as a link has in flight.</summary>
+    /// <summary>The most batches in one turn. It equals the most messages that a link has in flight.</summary>
     public const int MaxBatchesPerTurn = 32;
 
     /// <summary>A member confirms after receiving this many batches, even if it has nothing to send.</summary>

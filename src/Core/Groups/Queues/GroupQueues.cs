@@ -11,6 +11,10 @@ namespace Ocf.Groups;
 /// <remarks>
 /// This folder implements work queues. <c>GroupQueues</c> is the component that clients talk to. Inside the replicated
 /// state, <c>QueueProcedure</c> passes each call to a <c>WorkQueue</c>. <c>QueueHealth</c> reports the failed messages.
+/// <para>
+/// A client that receives messages is a worker, and joining a queue opens a session for it. In a request, <c>Once</c>
+/// is the idempotency key. A command's <c>Level</c> is the protocol level that the command needs.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class GroupQueues : IComponent
@@ -79,7 +83,8 @@ public sealed class GroupQueues : IComponent
     /// <summary>Undoes the worker's earlier request for a message, because the worker never saw the answer.</summary>
     private void OnReturnToQueue(ReturnToQueue request, Effects effects)
     {
-        effects.Raise(new SessionUndo(request.Call with { Number = request.Take }));
+        var earlierCall = request.Call with { Number = request.Take };
+        effects.Raise(new SessionUndo(earlierCall));
         effects.Answer(request.Call, new QueueReturned());
     }
 
@@ -98,6 +103,7 @@ public sealed class GroupQueues : IComponent
 
     private static void OnPutWithOrder(PutWithOrder put, Effects effects)
     {
+        // A limit of zero means that the attempts are unlimited.
         var entry = new QueuedEntry(put.Priority, Limit: (ulong)(put.Attempts ?? 0), Order: put.Order);
         var command =
             CreateCommand(CreatePutAction(put.Queue, put.Text, entry), put.Once, put.Session, put.Call, put.Patience);
@@ -114,7 +120,7 @@ public sealed class GroupQueues : IComponent
 
     private static void OnTake(TakeFromQueue take, Effects effects)
     {
-        // A worker that names no finished message asks for the next one.
+        // WorkerAct either finishes a message or, with Finished set to null, asks for the next one.
         var data = new WorkerAct(Finished: null).Pack();
         effects.Raise(new SessionRequest(take.Call, WorkQueue.Prefix, take.Worker, data) { CanUndo = true });
     }

@@ -6,7 +6,8 @@ namespace Ocf.Groups;
 internal static class QueueHealth
 {
     /// <summary>
-    /// The most queues that the warning names. All queues share one warning, so that they do not crowd out others.
+    /// The most queues that the warning names. All queues share one warning, so that many failing queues do not crowd
+    /// other warnings out of the status.
     /// </summary>
     private const int MaxNamedQueues = 5;
 
@@ -20,8 +21,8 @@ internal static class QueueHealth
         [FailedMessages.CreateValue(FindFailedMessages(state).Count())];
 
     /// <summary>
-    /// Returns the warning about failed messages. It has no count, because members whose states briefly differ would
-    /// then each be listed separately.
+    /// Returns the warning about failed messages. The warning omits their number, because the status merges only equal
+    /// warnings, and nodes whose states briefly differ would report different numbers.
     /// </summary>
     public static IEnumerable<Finding> GetFindings(StateEditor state)
     {
@@ -38,8 +39,8 @@ internal static class QueueHealth
         state.FindByPrefix(WorkQueue.MessagePrefix).Where(WorkQueue.HasFailed);
 
     /// <summary>
-    /// Quotes and sanitizes a queue name. Any client can choose one, and must not be able to forge lines or Nagios data
-    /// in the status.
+    /// Quotes a queue name, and replaces control characters and '|', which begins the performance data of Nagios. Any
+    /// client can choose a name, and must not be able to forge lines or such data in the status.
     /// </summary>
     private static string QuoteName(string name) =>
         $"'{string.Concat(name.Select(character => char.IsControl(character) || character == '|' ? '?' : character))}'";

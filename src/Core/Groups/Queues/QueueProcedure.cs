@@ -3,10 +3,17 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The procedure of the replicated state that passes each call for a queue to its <see cref="WorkQueue"/>. There are
-/// four kinds of call: a new message, a step in a worker's session, an edit of a message, and the timer that ends a
-/// message's pause. The first two use the key of the queue, and the others a key under the prefix for messages.
+/// The procedure of the replicated state that passes each call for a queue to its <see cref="WorkQueue"/>.
 /// </summary>
+/// <remarks>
+/// There are four kinds of call, which differ in their keys:
+/// <list type="bullet">
+/// <item>A new message has the queue's key, under <c>WorkQueue.Prefix</c>, and the kind <c>Publish</c>.</item>
+/// <item>A step in a worker's session has the queue's key and another kind.</item>
+/// <item>An edit, which removes or retries a message, has the queue's name under <c>WorkQueue.MessagePrefix</c>.</item>
+/// <item>The timer that ends a message's pause between two attempts has the key of that message.</item>
+/// </list>
+/// </remarks>
 internal sealed class QueueProcedure : StateProcedure
 {
     private readonly SessionProcedure<QueueHead, WorkerEntry> _workerSessions = new(
@@ -18,19 +25,22 @@ internal sealed class QueueProcedure : StateProcedure
 
     internal override bool IsValidCall(StateAction call)
     {
-        if (call.Kind == StateActionKind.Publish)
+        var isNewMessage = call.Kind == StateActionKind.Publish;
+        if (isNewMessage)
             return _workerSessions.IsNameKey(call.Key) && call.Data.DecodesAs<QueuedEntry>(IsNewMessage);
-        if (_workerSessions.Owns(call.Key)) return _workerSessions.IsValidCall(call);
-        if (!_workerSessions.IsNameKey(GetQueueKey(call))) return false;
-        // The number of a timer is the revision at which the pause began.
+        var isSessionStep = _workerSessions.Owns(call.Key);
+        if (isSessionStep) return _workerSessions.IsValidCall(call);
+        var hasValidQueueName = _workerSessions.IsNameKey(GetQueueKey(call));
+        if (!hasValidQueueName) return false;
+        // The call is a timer or an edit. The number of a timer is the revision at which the pause began.
         return IsPauseTimer(call) ? call.Number > 0 : call.Data.DecodesAs<QueueEdit>(_ => true);
     }
 
     internal override StateResult Execute(StateEditor state, StateAction call)
     {
         if (IsPauseTimer(call)) return new WorkQueue(state, GetQueueKey(call)).Resume(call.Key, call.Number);
-        if (!_workerSessions.Owns(call.Key))
-            return new WorkQueue(state, GetQueueKey(call)).Edit(call.Data.Unpack<QueueEdit>());
+        var isEdit = !_workerSessions.Owns(call.Key);
+        if (isEdit) return new WorkQueue(state, GetQueueKey(call)).Edit(call.Data.Unpack<QueueEdit>());
         return call.Kind == StateActionKind.Publish
             ? new WorkQueue(state, call.Key).Put(call.Value, call.Data.Unpack<QueuedEntry>())
             : _workerSessions.Execute(state, call);
@@ -39,6 +49,7 @@ internal sealed class QueueProcedure : StateProcedure
     internal override void OnHoldersLost(StateEditor state, IEnumerable<StateEntry> lost) =>
         _workerSessions.OnHoldersLost(state, lost);
 
+    /// <summary>Returns the length of the pause if the entry is a paused message; otherwise null.</summary>
     internal override TimeSpan? GetTimeout(StateEntry entry) =>
         !_workerSessions.Owns(entry.Key) && entry.Data.Unpack<QueuedEntry>() is { IsPaused: true } paused
             ? paused.BackoffDelay
@@ -54,13 +65,10 @@ internal sealed class QueueProcedure : StateProcedure
     };
 
     /// <summary>
-    /// Whether the call is the timer that ends a pause, which is the only call with the key of a single message.
+    /// Whether the call is the timer that ends a pause. Only the key of a single message contains the separator.
     /// </summary>
     private static bool IsPauseTimer(StateAction call) => call.Key.Contains(StateTopic.Separator);
 
-    /// <summary>
-    /// Returns the key of the queue that an edit is for. An edit uses the key of the queue's messages, which
-    /// distinguishes it from the calls of workers.
-    /// </summary>
+    /// <summary>Returns the key of the queue that an edit or a pause timer is for.</summary>
     private static string GetQueueKey(StateAction edit) => WorkQueue.Prefix + WorkQueue.GetQueueName(edit.Key);
 }

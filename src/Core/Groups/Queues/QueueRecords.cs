@@ -10,12 +10,16 @@ public sealed partial record QueueHead(int Length);
 
 /// <summary>The metadata that the replicated state stores beside the text of a queued message.</summary>
 /// <param name="Attempts">How often the message was given to a worker.</param>
-/// <param name="Limit">The number of attempts after which the message is set aside; zero for no limit.</param>
+/// <param name="Limit">
+/// The number of attempts after which the message is set aside as failed, so that no worker gets it until an operator
+/// retries it; zero for no limit.
+/// </param>
 /// <param name="Uncounted">
-/// Attempts that do not count: those before an operator's retry, and at protocol level 4 the cancelled ones.
+/// How many of the attempts do not count towards the limit. These are the attempts before an operator's retry. At
+/// protocol level 4 they also include attempts whose worker cancelled its request.
 /// </param>
 /// <param name="IsFailing">The message has no limit and has failed ten times, so it is retried with pauses.</param>
-/// <param name="IsPaused">No worker gets the message until the leader of the log ends the pause.</param>
+/// <param name="IsPaused">No worker gets the message until the leader of the replicated log ends the pause.</param>
 [Wire, ReleasedAt(3, 4)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record QueuedEntry(
@@ -28,8 +32,8 @@ public sealed partial record QueuedEntry(
     [Since(FeatureLevel.QueueRetries)] bool IsPaused = false)
 {
     /// <summary>
-    /// The number of attempts for which a message keeps its place in the queue. At protocol level 4 it is the default
-    /// limit.
+    /// The number of unfinished attempts after which a message without a limit is retried with pauses. Protocol level 4
+    /// has no pauses, and sets the message aside instead.
     /// </summary>
     internal const int AttemptsBeforeBackoff = 10;
 
@@ -41,7 +45,9 @@ public sealed partial record QueuedEntry(
     /// <summary>Whether the message has used up its attempts, and must now be set aside or paused.</summary>
     internal bool IsExhausted => CountedAttempts >= (Limit == 0 ? AttemptsBeforeBackoff : Limit);
 
-    /// <summary>Whether the message keeps its place after an unfinished attempt, instead of going last.</summary>
+    /// <summary>
+    /// Whether the message keeps its position in the queue after an unfinished attempt, instead of going to the back.
+    /// </summary>
     internal bool KeepsPlace =>
         Order == QueueOrder.Strict || (Order != QueueOrder.Loose && CountedAttempts < AttemptsBeforeBackoff);
 
@@ -82,7 +88,7 @@ internal sealed partial record QueueEdit(ulong Number, bool Retries);
 
 /// <summary>The stored state of a worker's session with a queue.</summary>
 /// <param name="Wish">
-/// The worker's request for a message, which is either still waiting or has received the current one; null for none.
+/// The worker's request for a message; null if the worker is idle. It stays set while the worker holds the message.
 /// </param>
 /// <param name="Since">
 /// The revision at which the worker asked for a message, or received one. In the latter case it is the message's token.

@@ -28,9 +28,9 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     public const int MaxLength = 10_000;
 
     /// <summary>
-    /// A message's key has a section and a number, so key order is delivery order. Messages that can be handed out are
-    /// in the active sections, which are named after the priorities. These two sections hold the other messages, and
-    /// sort after every priority.
+    /// A message's key has the form <c>queued/QUEUE#</c>, then a section, then a number, so that key order is delivery
+    /// order. Messages that can be handed out are in the active sections, which are named after the priorities, "0" to
+    /// "3". These two sections hold the other messages, and sort after every priority.
     /// </summary>
     private const string FailedSection = "failed", PausedSection = "paused";
 
@@ -56,17 +56,25 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     public StateResult Put(string text, QueuedEntry entry)
     {
         Invariant.That(entry is { Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0 });
-        // Half of the state's space is left for the cluster itself, and half of the session entries for queues that
-        // have only workers.
-        var createsQueue = Head.Length == 0;
-        var isFull = Head.Length == MaxLength || State.FreeBytes < StateLimits.Total / 2
-            || (createsQueue && State.FindByPrefix(Prefix).Count() >= SessionLimits.Entries / 2);
-        if (isFull) return new StateResult(StateOutcome.Full, Revision: 0);
+        if (IsFull()) return new StateResult(StateOutcome.Full, Revision: 0);
         var section = _messageKeyPrefix + entry.Priority.ToString(CultureInfo.InvariantCulture);
         State.Put(StateTopic.KeyOf(section, State.Revision), text, entry.Pack());
         Head = new QueueHead(Head.Length + 1);
         Save();
         return new StateResult(StateOutcome.Done, State.Revision);
+    }
+
+    /// <summary>Whether a new message must be refused for lack of room.</summary>
+    private bool IsFull()
+    {
+        if (Head.Length == MaxLength) return true;
+
+        // Leave half of the replicated state's space to the cluster itself.
+        if (State.FreeBytes < StateLimits.Total / 2) return true;
+
+        // A first message makes the queue's entry stay without workers. Leave half of the entries to workers.
+        var isFirstMessage = Head.Length == 0;
+        return isFirstMessage && State.FindByPrefix(Prefix).Count() >= SessionLimits.Entries / 2;
     }
 
     /// <summary>
@@ -132,13 +140,13 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
         Invariant.That(member.Data.Wish is not null || member.Data.Message == "");
         if (data.Unpack<WorkerAct>().Finished is { } token) Finish(member, token);
         else if (IsWaitingForMessage(member)) Refuse(RefusalReason.Busy, "the worker waits for a message already");
-        else Requeue(member, new WorkerEntry(State.Caller, State.Revision));
+        else Requeue(member, new WorkerEntry(Wish: State.Caller, Since: State.Revision));
     }
 
     protected override void OnCancel(Worker member, ulong requestNumber)
     {
         if (member.Data.Wish?.Number != requestNumber) return;
-        // A message that was given meanwhile keeps its place and its attempts, because the client has not seen it.
+        // If a message was assigned before the cancellation arrived, the client has not seen it. Undo that attempt.
         if (FindMessageWithAttemptLimit(member) is { } message)
         {
             var entry = message.Data.Unpack<QueuedEntry>();
@@ -196,14 +204,17 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     private StateEntry? FindAssignedMessage(Worker worker) =>
         worker.Data.Message == "" ? null : State.Find(worker.Data.Message);
 
-    /// <summary>Returns the message that a worker holds, if the protocol level limits attempts; else null.</summary>
+    /// <summary>
+    /// Returns the message that a worker holds, if any. Returns null at a protocol level without limits of attempts,
+    /// because there a message that is given back stays unchanged.
+    /// </summary>
     private StateEntry? FindMessageWithAttemptLimit(Worker worker) =>
         State.Level < FeatureLevel.FailedMessages ? null : FindAssignedMessage(worker);
 
     /// <summary>
-    /// Returns a worker's unfinished message to the queue. If the worker's node was lost, the message keeps its place,
-    /// because that is seldom its fault. The attempt still counts, or a message that brings nodes down would be retried
-    /// forever.
+    /// Returns a worker's unfinished message to the queue, and sets the worker's new state. If the worker's node was
+    /// lost, the message keeps its place, because the message is seldom the cause. The attempt still counts, or a
+    /// message that does bring nodes down would be retried forever.
     /// </summary>
     private void Requeue(Worker worker, WorkerEntry nextWorkerState)
     {

@@ -3,11 +3,16 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Tracks which disk (store identity) each node had when it took part in a group's unresolved attempts to form a
-/// primary. Nodes that all have empty disks may mistake themselves for a new cluster, so only the other nodes can tell
-/// that they have forgotten an attempt.
+/// Detects nodes whose disks were replaced during the dynamic voting of a group (<c>DynamicVoting</c>). In that voting,
+/// nodes attempt to form a primary: a set of nodes that has the group's quorum. An attempt is unresolved while nobody
+/// knows whether it succeeded. A node with a new disk has forgotten its attempts, and may not notice that, because
+/// nodes that all have empty disks look like a new cluster. So every node records the disk numbers of the others.
 /// </summary>
-/// <remarks>One list serves all attempts of a node, because a list for each would not fit a message.</remarks>
+/// <remarks>
+/// A report (<see cref="PrimaryKnown"/>) has its sender's unresolved attempts (<c>Tried</c>), the disk numbers that it
+/// recorded for them (<c>Disks</c>), and its own current disk number (<c>Disk</c>). A later disk has a higher number.
+/// One list of disks serves all attempts, because a list for each would not fit a message.
+/// </remarks>
 internal static class AttemptDisks
 {
     /// <summary>Whether any report has an unresolved attempt in which the given node had another disk.</summary>
@@ -16,8 +21,8 @@ internal static class AttemptDisks
             && GetRecordedDisk(nodeReport.From, report) != nodeReport.Disk);
 
     /// <summary>
-    /// Returns, by node index, each node's oldest disk among the unresolved attempts and a new attempt by the reporting
-    /// nodes.
+    /// Returns the list of disks to record with a new attempt by the reporting nodes. By node index, it has the lowest
+    /// disk number that the node has now, or had in any unresolved attempt.
     /// </summary>
     public static ulong[] GetOldestDisks(List<PrimaryKnown> reports)
     {
@@ -25,7 +30,8 @@ internal static class AttemptDisks
         var disks = new ulong[NodeSet.Capacity];
 
         // Start with the current disks of the nodes in this vote, and then lower them to those of the attempts.
-        var nodesWithDisk = reports[0].Nodes.Nodes;
+        var currentVote = reports[0].Nodes;
+        var nodesWithDisk = currentVote.Nodes;
         foreach (var report in reports) disks[report.From.Index] = report.Disk;
         foreach (var report in reports)
         {

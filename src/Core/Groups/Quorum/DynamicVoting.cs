@@ -35,7 +35,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     /// <summary>The most attempts that a node stores. With this many unresolved, it makes no further one.</summary>
     public const int MaxUnresolvedAttempts = 64;
 
-    // An incarnation has at most 40 bits and a node 6, which leaves these bits to count the primaries of one disk.
+    // How many low bits of a primary's number count the primaries of one disk. See GetForgottenNumberBound, which puts
+    // the disk number (at most 40 bits) and the node index (6 bits) above them.
     private const int NumberBits = 18;
 
     // By node: its latest report (round one), and the vote for which it last confirmed an attempt (round two).
@@ -141,14 +142,18 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     }
 
     /// <summary>
-    /// Whether this group must be named to a node that asks which groups it may have forgotten. That is so if a primary
-    /// may have been formed, or if a vote with that node from before the given packed view may still form one.
+    /// Whether this group must be named to a node that asks which groups it may have forgotten. It must if a primary
+    /// may have been formed. It also must if the current vote includes that node and began before the view of the
+    /// question (<paramref name="view"/>, as a packed id), because that vote may still form a primary.
     /// </summary>
     public bool MayConcern(NodeId node, ulong view) =>
         history.Last.Number > 0 || history.Tried.Count > 0
             || (_currentVote.View < view && _currentVote.Nodes.Contains(node));
 
-    /// <summary>Records that another node knows the group from before this node's disk or list of nodes.</summary>
+    /// <summary>
+    /// Records that this node may have forgotten primaries of the group. Another node knows the group, which may be
+    /// older than this node's disk or than the last change of the configured members.
+    /// </summary>
     public void MarkForgotten(Effects effects)
     {
         if (history is not { IsForgotten: false, Last.Number: 0 }) return;
@@ -312,7 +317,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
         Invariant.That(attempt.Number > 0, attempt.Number);
         var unawareNodes = attempt.Nodes - GetAwareNodes(attempt, reports);
 
-        // Some of its nodes are absent or do not know it. One that is present, and would remember it, never made it.
+        // Some of the attempt's nodes are absent or do not know it. If such a node is present and has not lost its
+        // memory, then it never persisted the attempt, so the attempt cannot have succeeded.
         if (!unawareNodes.IsEmpty)
             return reports.Exists(report => unawareNodes.Contains(report.From) && RemembersAttempts(report));
 
@@ -322,8 +328,8 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     }
 
     /// <summary>
-    /// Whether a node would remember the attempts in which it took part. A node with a new disk does from its first
-    /// attempt on, because that has a greater number than all primaries with the old disk.
+    /// Whether a node would remember the attempts in which it took part. A node with a new disk is trusted again once
+    /// it has recorded an attempt, because that attempt has a greater number than all primaries with the old disk.
     /// </summary>
     private static bool RemembersAttempts(PrimaryKnown report)
     {

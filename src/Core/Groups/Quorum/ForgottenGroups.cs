@@ -13,7 +13,7 @@ namespace Ocf.Groups;
 /// primary needs a majority of the previous one, but the first needs only a majority of the voters.
 /// <para>
 /// Every node also asks for the names when nodes are added or removed, because a majority of the new voters need not
-/// overlap a first primary of the old ones (nodes-come-and-go-among-random-faults).
+/// overlap a first primary of the old ones (scenario <c>nodes-come-and-go-among-random-faults</c>).
 /// </para>
 /// </remarks>
 internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
@@ -39,7 +39,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
     public void Restore(Started started)
     {
         Invariant.That(_view == ViewId.None, _view);
-        // Store is the number with which the disk was created. A rollback records a higher one.
+        // started.Store is the number with which the disk was created. A rollback of the store records a higher one.
         var renumberedDisk = started.Records.OfType<RenamedDiskRecord>().SingleOrDefault()?.Disk ?? 0;
         _diskNumber = Math.Max(started.Store, renumberedDisk);
 
@@ -48,7 +48,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
         _awaitedNodes = (record?.Nodes ?? NodeSet.Empty) & configuredMembers;
         _hadEmptyDisk = record is { HadEmptyDisk: true };
 
-        // If no list is stored and the node has run with other nodes, the empty set makes the next view see a change.
+        // If no voters are stored although the cluster has had other nodes, the earlier voters are unknown. The empty
+        // set then differs from the configured members, so this node asks for the names in the next view.
         _storedVoters = started.Records.OfType<VotersRecord>().SingleOrDefault()?.Nodes
             ?? (started.HadOtherNodes ? NodeSet.Empty : configuredMembers);
     }
@@ -64,8 +65,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
     }
 
     /// <summary>
-    /// Asks the members that have not answered yet. A request that was lost with a contact is thus repeated in the next
-    /// view.
+    /// Notices a lost disk or a change of the voters, and asks the awaited nodes for their groups' names. Asking in
+    /// every view repeats a request that was lost when contact broke.
     /// </summary>
     public void OnViewInstalled(View view, Effects effects)
     {
@@ -77,6 +78,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
         var wasRolledBack = view.WentBack.Contains(self);
         if (wasRolledBack)
         {
+            // Disk numbers are incarnation numbers, which only grow.
             _diskNumber = Math.Max(_diskNumber, view.IncarnationOf(self) - 1);
             effects.Write(new RenamedDiskRecord(_diskNumber));
         }

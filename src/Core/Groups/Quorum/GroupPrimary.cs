@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A primary component: a set of nodes whose members had quorum for their group together.</summary>
+/// <summary>
+/// A primary in dynamic voting: a set of nodes that together had the quorum of a process group. The next primary must
+/// include a majority of this one.
+/// </summary>
 /// <param name="Number">Grows with each primary of the group.</param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -20,6 +23,7 @@ public readonly partial record struct GroupPrimary(ulong Number, NodeSet Nodes)
     }
 
     /// <inheritdoc cref="Message.IsPlausible"/>
+    // The bound leaves room to count further primaries without an overflow.
     internal bool IsPlausible => !Nodes.IsEmpty && Number < ulong.MaxValue - uint.MaxValue;
 }
 

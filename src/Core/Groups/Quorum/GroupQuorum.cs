@@ -29,8 +29,8 @@ public sealed class GroupQuorum : IComponent
     private readonly NodeId _self;
     private readonly ForgottenGroups _forgottenGroups;
 
-    // By group with members: its rules, and its nodes as last reported. In such a report, Nodes is a position in the
-    // total order together with a set of nodes, and Nodes.Nodes is that set.
+    // By group with members: the last GroupNodesChanged event. Its Nodes property has two parts: the position of the
+    // change in the total order, and the set of nodes that have members of the group (Nodes.Nodes).
     private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
 
     // By group: the state of its dynamic voting. It is kept even after the group's last member has left.
@@ -44,7 +44,7 @@ public sealed class GroupQuorum : IComponent
     private ClusterConfiguration _configuration;
     private View? _view;
 
-    // The first view whose protocol level guards first primaries against lost disks, or null before it.
+    // The first view whose protocol level has the guards that GetGuardedNodes describes; null before that view.
     private ViewId? _guardedSince;
 
     // The highest key of a PrimaryRecord so far. Each group's record on disk has its own.
@@ -168,7 +168,7 @@ public sealed class GroupQuorum : IComponent
         if (view.Level >= FeatureLevel.ProcessGroups) _forgottenGroups.OnViewInstalled(view, effects);
         // Until the cluster has had quorum, all members count as newcomers, so no node can tell that its disk is a
         // replacement. Announce the known primaries, from which such a node learns what it has forgotten
-        // (a-group-survives-a-new-disk-before-the-first-quorum).
+        // (scenario `a-group-survives-a-new-disk-before-the-first-quorum`).
         var areAllNewcomers = view.Newcomers == view.Nodes;
         if (_guardedSince is not null && areAllNewcomers)
             foreach (var vote in _votes.Values)
@@ -186,9 +186,7 @@ public sealed class GroupQuorum : IComponent
     private void ForgetPrimaries(Effects effects)
     {
         effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, First: 0, ulong.MaxValue));
-        foreach (var group in _votes.Keys.ToArray())
-            _votes[group] = new DynamicVoting(
-                _self, new PrimaryRecord(++_lastRecordKey, group, Last: default, Tried: [], Disks: []));
+        foreach (var group in _votes.Keys.ToArray()) _votes[group] = CreateEmptyVoting(group);
     }
 
     /// <summary>
@@ -220,7 +218,8 @@ public sealed class GroupQuorum : IComponent
             return;
         }
 
-        // If no node was lost, no others can form a primary, so the current one continues until the next is formed.
+        // Under dynamic voting, if the group has lost no node, then no other nodes can form a primary. The current
+        // primary therefore keeps its quorum until the next one is formed.
         var hadOwnQuorum = _decisions.GetValueOrDefault(changed.Group).IsOwn;
         var keepsCurrentPrimary = hadOwnQuorum && nodesWithMembers.Contains(_groups[changed.Group].Nodes.Nodes);
         _groups[changed.Group] = changed;
@@ -334,9 +333,16 @@ public sealed class GroupQuorum : IComponent
     private DynamicVoting? GetOrCreateVote(string group)
     {
         if (_votes.TryGetValue(group, out var vote) || _votes.Count >= MaxRememberedGroups) return vote;
-        var emptyRecord = new PrimaryRecord(++_lastRecordKey, group, Last: default, Tried: [], Disks: []);
-        vote = new DynamicVoting(_self, emptyRecord);
+        vote = CreateEmptyVoting(group);
         _votes.Add(group, vote);
         return vote;
+    }
+
+    /// <summary>Creates a voting state that knows no primary, with a new key for its record on disk.</summary>
+    private DynamicVoting CreateEmptyVoting(string group)
+    {
+        _lastRecordKey++;
+        var emptyRecord = new PrimaryRecord(_lastRecordKey, group, Last: default, Tried: [], Disks: []);
+        return new DynamicVoting(_self, emptyRecord);
     }
 }

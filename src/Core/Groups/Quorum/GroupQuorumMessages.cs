@@ -5,18 +5,19 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// Round one of dynamic voting (<see cref="DynamicVoting"/>): a node reports what it knows about the primaries of a
-/// group.
+/// group. A primary is a set of nodes that has the group's quorum, and needs a majority of the previous primary. The
+/// first primary needs a majority of the voters instead, which by default are all configured nodes.
 /// </summary>
 /// <param name="Nodes">The change of the group's nodes that started this vote, and so identifies it.</param>
 /// <param name="Last">The last primary that the sender knows to have been formed.</param>
 /// <param name="Tried">The later attempts, which may or may not have formed a primary.</param>
 /// <param name="Disks">See <see cref="PrimaryRecord.Disks"/>.</param>
 /// <param name="MayHaveForgotten">
-/// There may have been more primaries, recorded on a lost disk or formed among other voters.
+/// The sender may not know of earlier primaries, because it has lost a disk or because the voters have changed.
 /// </param>
 /// <param name="Doubted">
-/// The number of the last attempt by an earlier incarnation or disk of the sender, which may have known that it
-/// succeeded.
+/// The number of the last attempt that an earlier incarnation or disk of the sender made. The sender may have forgotten
+/// that an attempt up to this number succeeded, so it cannot testify that such an attempt failed.
 /// </param>
 /// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
 /// <param name="Disk">Distinguishes the node's disk from its earlier ones, which have lower numbers.</param>
@@ -71,7 +72,10 @@ public sealed partial record FirstPrimaryFormed([Max(GroupName.MaxText)] string 
 /// <param name="Disks">
 /// By node index: the node's oldest disk number among those attempts. Zeros at the end are left out.
 /// </param>
-/// <param name="IsForgotten">The group is older than the disk of this node, or than its list of nodes.</param>
+/// <param name="IsForgotten">
+/// This node may not know of earlier primaries, because the group existed before this node got its disk, or before the
+/// last change of the configured members.
+/// </param>
 [Wire(19, 32), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record PrimaryRecord(
@@ -108,8 +112,8 @@ public sealed partial record GroupNamesTold(
 }
 
 /// <summary>
-/// Records that this node has joined a cluster with an empty disk, or that the configured members have changed, so that
-/// it must ask for the names of groups.
+/// Records which nodes must still answer this node's <see cref="GroupNamesWanted"/>. A node asks all others after it
+/// has joined a cluster with an empty disk, and after the configured members have changed.
 /// </summary>
 /// <param name="Nodes">The nodes that have yet to name their groups.</param>
 [Wire(19, 33), Since(2)]

@@ -4,8 +4,9 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// A procedure of the replicated state that passes each session call to the
-/// <see cref="SessionStateMachine{THead, TMember}"/> of the named barrier, voting group or queue. The key of a name is
-/// the prefix followed by that name.
+/// <see cref="SessionStateMachine{THead, TMember}"/> of the named barrier, voting group or queue. A session is one
+/// client's participation in such an object. The object's key is the prefix followed by its name, and each session has
+/// an entry below that key.
 /// </summary>
 /// <param name="loadStateMachine">Reads the barrier, voting group or queue with the given key from the state.</param>
 /// <param name="isValidCall">Checks the data of a call that opens a session, or acts in one.</param>
@@ -21,7 +22,7 @@ internal sealed class SessionProcedure<THead, TMember>(
     internal override bool IsValidCall(StateAction call) =>
         call.Kind == StateActionKind.Call && IsNameKey(call.Key) && call.Data.DecodesAs<SessionCall>(Accepts);
 
-    /// <summary>Whether the key is that of a name itself, and not of an entry below one.</summary>
+    /// <summary>Whether the key is the prefix and a valid name, and so is the key of an object.</summary>
     internal bool IsNameKey(string key) => Owns(key) && key.Length <= prefix.Length + SessionLimits.Name
         && SessionLimits.ObjectionToName(key[prefix.Length..]) is null;
 
@@ -38,15 +39,16 @@ internal sealed class SessionProcedure<THead, TMember>(
 
     internal override void OnHoldersLost(StateEditor state, IEnumerable<StateEntry> lost)
     {
+        // The command that reports a lost node comes from no client.
         Invariant.That(state.Caller == default);
-        // A session's key is the key of its name, a separator and a number, so this groups the sessions by name.
+        // A session's key is its object's key, a separator and a number, so this groups the sessions by object.
         foreach (var entries in lost.GroupBy(entry => entry.Key[..entry.Key.IndexOf(StateTopic.Separator)]))
             loadStateMachine(state, entries.Key).CloseLostSessions(entries);
     }
 
     /// <summary>
-    /// Whether there is no room for another session under the key. New names are refused earlier than existing ones,
-    /// which must stay usable so that their state value can be cleared to make room.
+    /// Whether there is no room for another session under the key. The last entries are reserved for objects that exist
+    /// already, because a client must be able to join one and clear its stored value, which makes room again.
     /// </summary>
     private bool IsFullFor(StateEditor state, string key)
     {

@@ -3,31 +3,31 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The base class of barriers, voting groups and queues: the sessions of the clients that have joined under one name.
-/// An instance lives for one command. It reads the name's entries from the replicated state, lets the subclass's rules
-/// change them, and writes the changes back.
+/// The base class of barriers, voting groups and queues, which are named objects that clients join. An instance lives
+/// for one command. It reads one object's entries from the replicated state, lets the subclass's rules change them, and
+/// writes the changes back.
 /// </summary>
 /// <remarks>
-/// A name is one barrier, voting group or queue, stored under one key. Its head is the entry under that key, and each
-/// session has an entry below it. A member here is a session. It is open while its client is there, and closed once the
-/// client has left or died; a closed session stays until the subclass removes it.
+/// The object's head is the entry under its key. Each client that has joined has a session, also called a member, with
+/// an entry below that key. A session is open while its client is there, and closed once the client has left or died.
+/// A closed session stays until the subclass removes it.
 /// <para>
 /// This folder holds what barriers, voting groups and queues share inside the replicated state. <c>SessionProcedure</c>
-/// passes each call to the instance of this class for its name, which has a <c>Session</c> for each client.
+/// passes each call to the instance of this class for its object, which has a <c>Session</c> for each client.
 /// </para>
 /// </remarks>
-/// <typeparam name="THead">The state stored for the name as a whole.</typeparam>
+/// <typeparam name="THead">The state stored for the object as a whole.</typeparam>
 /// <typeparam name="TMember">The state stored for each client.</typeparam>
 internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, string key)
     where THead : class, IWirePart<THead>
     where TMember : class, IWirePart<TMember>
 {
-    /// <summary>Whether the members may act for the name. Only a voting group has a rule for that.</summary>
+    /// <summary>Whether the members may act for the object. Only a voting group has a rule for that.</summary>
     public virtual bool HasQuorum => false;
 
     protected StateEditor State => state;
 
-    /// <summary>The state of the name as a whole. All its fields are zero for a new name.</summary>
+    /// <summary>The state of the object as a whole. All its fields are zero for a new object.</summary>
     protected THead Head { get; set; } = (state.Find(key)?.Data ?? default).Unpack<THead>();
 
     /// <summary>The sessions, in the order in which they joined.</summary>
@@ -35,7 +35,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
         state.FindByPrefix(StateTopic.PrefixOf(key)).Select(ReadSession).ToList();
 
     /// <summary>
-    /// The text stored in the name's own entry. While it is not empty, that entry stays after the last member has left.
+    /// The text stored in the head entry. While it is not empty, that entry stays after the last member has left.
     /// </summary>
     protected virtual string EntryText => "";
 
@@ -49,7 +49,8 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
         if (call.Step != SessionStep.Open)
         {
             // Ignore a call for a session that has ended. Its node has already answered all its requests.
-            if (Members.Find(each => each.Call == openingCall && each.IsOpen) is { } member) Apply(member, call);
+            if (Members.Find(each => each.Call == openingCall && each.IsOpen) is { } member)
+                ApplyToOpenSession(member, call);
         }
         else if (isFull)
         {
@@ -78,8 +79,8 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
         foreach (var member in lost)
         {
             member.IsOpen = false;
-            // Tell the client too. Its node may only have been frozen, and can then come back without ever having seen
-            // a view without quorum, which is what normally ends its sessions.
+            // Notify the client too. A node normally ends its sessions when it sees a view without quorum, but a node
+            // that was only frozen can come back without ever having seen such a view.
             SendAnswer(
                 member.Call, new ProgramRefused(RefusalReason.Lost, "the others have lost this node"), isLast: true);
         }
@@ -172,7 +173,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
         };
     }
 
-    private void Apply(Session<TMember> member, SessionCall call)
+    private void ApplyToOpenSession(Session<TMember> member, SessionCall call)
     {
         Invariant.That(member.IsOpen && call.Step != SessionStep.Open);
         // The meaning of call.About depends on the step: a request's number, a node set's bits, or a timer's revision.
@@ -210,6 +211,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
             var isUnchanged = member.Stored.Equals((member.Data, member.IsOpen, member.Timer));
             if (isUnchanged) continue;
             var entry = new SessionEntry(member.Call, member.Timer, member.Data.Pack());
+            // Only an open session has a holder; see ReadSession.
             state.Put(StateTopic.KeyOf(key, member.Id), "", entry.Pack(), member.IsOpen ? member.Call : null);
         }
 

@@ -5,11 +5,14 @@ namespace Ocf.Groups;
 
 /// <summary>Announces that this node's state includes everything that was committed before <c>View</c>.</summary>
 /// <param name="HaveJoinersCaughtUp">
-/// Every member that has joined is current too, and what it wrote while it was away has been applied here.
+/// Every member that has just joined the quorate partition has a current state too, and the commands that it submitted
+/// while it was away have been applied on this node.
 /// </param>
 internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Event
 {
-    /// <summary>The joiners whose attributes may still be those of an earlier boot.</summary>
+    /// <summary>
+    /// The returning members that have not caught up yet. Their node attributes may still be from an earlier boot.
+    /// </summary>
     public NodeSet CatchingUp { get; init; }
 }
 
@@ -32,7 +35,7 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
     // The members whose marker has not been applied here yet.
     private NodeSet _joiners;
 
-    // The joiners that were outside this node's view. The others have only lacked quorum, and may not know that.
+    // The joiners that were absent from this node's view. Any other joiner was in the view, which only lacked quorum.
     private NodeSet _returnedJoiners;
 
     // By node index: the term in which the node last became a joiner. A marker from an earlier term does not count.
@@ -70,7 +73,8 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
     public void OnApplied(LogEntry entry)
     {
         if (entry is not { Caller.Node: var node, Command.Actions.Count: 0 }) return;
-        if (_joiners.Contains(node) && entry.At.Term >= _joinTerms[node.Index]) _joiners -= node;
+        var isAwaitedMarker = _joiners.Contains(node) && entry.At.Term >= _joinTerms[node.Index];
+        if (isAwaitedMarker) _joiners -= node;
     }
 
     /// <summary>
@@ -110,13 +114,16 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
     {
         var isNewInView = member.Born == view.Id.Epoch;
 
-        // An older member is a joiner only if it lacked quorum together with this node.
+        // A member that is not new is a joiner only if it shared the previous view with this node, without quorum.
         if (!isNewInView) return !_isQuorate && view.BornOf(self) < view.Id.Epoch;
 
-        // A member that cannot lead, as with a slow disk, counts as new in every view even though it was never away. It
-        // cannot tell that from an absence, so it always sends a marker. The others must not let a failover wait for
-        // that marker, so they exempt a peer that was in their previous, quorate view with the same incarnation.
-        return member.Node == self || !_isQuorate || _view?.IncarnationOf(member.Node) != member.Incarnation;
+        // A new member is normally a joiner, with one exception. A member that cannot lead the log, as with a slow
+        // disk, counts as new in every view although it was never away. A failover must not wait for its marker, so
+        // this node skips a peer that was in the previous, quorate view with the same incarnation. The member itself
+        // cannot tell this case from an absence, so it always sends a marker.
+        if (member.Node == self) return true;
+        var wasInPreviousQuorateView = _isQuorate && _view?.IncarnationOf(member.Node) == member.Incarnation;
+        return !wasInPreviousQuorateView;
     }
 
     /// <summary>

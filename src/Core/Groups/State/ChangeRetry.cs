@@ -3,11 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The rules by which a client retries one change of the state. The client library and the clients of the simulator
-/// both follow them. The caller owns the connection and the clock: it opens a session while <see cref="NeedsSession"/>,
-/// sends the change with <see cref="Session"/>, and reports each attempt until it is given a result.
+/// The rules by which a client retries one change of the replicated state. The client library and the clients of the
+/// simulator both follow them. A session lets the cluster recognise a retry, and so apply the change only once.
 /// </summary>
-/// <param name="idle">The <see cref="Idle"/> session of an earlier change; null if the client has none.</param>
+/// <remarks>
+/// The caller owns the connection and the clock. It opens a session if <see cref="NeedsSession"/> is true, sends the
+/// change with <see cref="Session"/>, and passes the answer to <see cref="OnAttempt"/>. It repeats these steps until
+/// that method returns a result.
+/// </remarks>
+/// <param name="idle">A session that an earlier change has finished using (<see cref="Idle"/>); null for none.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ChangeRetry(SessionSequence? idle)
 {
@@ -16,7 +20,10 @@ public sealed class ChangeRetry(SessionSequence? idle)
     /// <summary>Whether the client must send <see cref="OpenClientSession"/> before its next attempt.</summary>
     public bool NeedsSession => Session is null;
 
-    /// <summary>The session and sequence number for the next attempt; null if the cluster has no sessions.</summary>
+    /// <summary>
+    /// The session and sequence number for the next attempt. It is null until a session is open, and stays null if the
+    /// cluster does not support sessions.
+    /// </summary>
     public SessionSequence? Session { get; private set; } =
         idle is null ? null : idle with { Sequence = idle.Sequence + 1 };
 
@@ -30,7 +37,7 @@ public sealed class ChangeRetry(SessionSequence? idle)
     public StateResult AtTimeout => IsInDoubt ? UnknownResult : new StateResult(StateOutcome.Unavailable, Revision: 0);
 
     /// <summary>
-    /// Handles the answer to <c>OpenClientSession</c>. It has no revision if the cluster has no sessions.
+    /// Handles the answer to <c>OpenClientSession</c>, which has no revision if the cluster does not support sessions.
     /// </summary>
     /// <param name="id">A random number, which identifies the new session.</param>
     public void OnOpened(ClientSessionOpened opened, ulong id)
@@ -50,7 +57,7 @@ public sealed class ChangeRetry(SessionSequence? idle)
                 IsInDoubt = true;
                 // Only a session lets the cluster recognise a retry, so without one the client must give up.
                 return Session is null ? UnknownResult : null;
-            // These outcomes reveal nothing about the earlier attempt.
+            // This attempt failed and a retry would too, so whether the earlier attempt took effect stays unknown.
             case StateOutcome.SessionExpired or StateOutcome.Invalid when IsInDoubt:
                 return UnknownResult;
             case StateOutcome.SessionExpired or StateOutcome.Unavailable when !IsInDoubt:
@@ -58,6 +65,7 @@ public sealed class ChangeRetry(SessionSequence? idle)
                 Session = null;
                 return null;
             case StateOutcome.Unavailable or StateOutcome.Busy:
+                // The failure is temporary. Retry in the same session, which recognises an earlier attempt.
                 return null;
             default:
                 Idle = Session;
