@@ -6,16 +6,17 @@ namespace Ocf.Resources;
 /// <summary>
 /// Persists the definition with which each resource runs, or would start, on this node. A definition is written when it
 /// is applied rather than at each start, so that no failover waits for the write
-/// (a-move-waits-for-the-disk-of-the-coordinator-only).
+/// (scenario <c>a-move-waits-for-the-disk-of-the-coordinator-only</c>).
 /// </summary>
 /// <remarks>
-/// An operator may empty the data directory while an instance runs with parameters that the cluster file no longer has.
-/// No probe would find it, and it would run twice. So each change also goes to the <see cref="IBootNotes"/>, which the
-/// next start prefers (a-changed-resource-is-found-after-its-node-has-lost-its-disk).
+/// Each definition is kept in two places: as a record in the data directory, and as a boot note
+/// (<see cref="IBootNotes"/>). Boot notes are kept outside the data directory, and last until the machine reboots.
+/// They are needed because an operator may empty the data directory while an instance runs with parameters that the
+/// cluster file no longer has. No probe would find that instance, and the resource would run twice
+/// (scenario <c>a-changed-resource-is-found-after-its-node-has-lost-its-disk</c>).
 /// <para>
-/// So there are two sources at startup. Boot notes last until the machine reboots, and the last note for a resource
-/// counts. If there are none, the stored records count, but only if the stored <see cref="DefinitionBootRecord"/> names
-/// the current boot.
+/// At startup the boot notes are preferred, and the last note for a resource counts. If there are no boot notes, the
+/// records count, but only if the stored <see cref="DefinitionBootRecord"/> names the current boot.
 /// </para>
 /// </remarks>
 internal sealed class DefinitionStore
@@ -41,8 +42,8 @@ internal sealed class DefinitionStore
     public bool IsOpen { get; private set; }
 
     /// <summary>
-    /// Loads the definitions with which an instance may still be active. Definitions from an earlier boot are ignored,
-    /// so an orphan that cannot be stopped gets its node fenced only once.
+    /// Loads the definitions with which an instance may still be active. Definitions from an earlier boot are ignored.
+    /// So if a deleted resource cannot be stopped, its node is fenced only once, and not again after the reboot.
     /// </summary>
     public IEnumerable<DefinitionRecord> Restore(Started started)
     {
@@ -54,15 +55,16 @@ internal sealed class DefinitionStore
         }
         _boot = started.Boot;
         _storedBoot = started.Records.OfType<DefinitionBootRecord>().SingleOrDefault()?.Boot;
-        if (started.BootNotes.Count == 0) return _boot == _storedBoot ? _stored.Values : [];
+        var areRecordsFromThisBoot = _boot == _storedBoot;
+        if (started.BootNotes.Count == 0) return areRecordsFromThisBoot ? _stored.Values : [];
         var fromBootNotes = new SortedDictionary<string, DefinitionRecord>(StringComparer.Ordinal);
         foreach (var record in started.BootNotes.OfType<DefinitionRecord>()) fromBootNotes[record.Resource] = record;
         return fromBootNotes.Values.Where(each => each.Agent != DeletionMarker);
     }
 
     /// <summary>
-    /// Replaces the stored definitions, writing only the differences. The boot record is written last, so that it never
-    /// validates records of an earlier boot.
+    /// Replaces the stored definitions, writing only the differences. The boot record is written last. Otherwise a
+    /// crash in between would leave definitions of an earlier boot that seem to belong to this boot.
     /// </summary>
     public void ReplaceAll(IEnumerable<DefinitionRecord> records, Effects effects)
     {
@@ -106,7 +108,8 @@ internal sealed class DefinitionStore
     }
 
     /// <summary>
-    /// Adds a boot note, or rewrites them all, so that they hold at most about two records for each resource.
+    /// Appends a boot note. Once more notes were appended than there are resources, rewrites all notes instead, so that
+    /// there are at most about two notes for each resource.
     /// </summary>
     private void AppendBootNote(DefinitionRecord record, Effects effects)
     {

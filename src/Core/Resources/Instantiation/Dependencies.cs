@@ -57,24 +57,27 @@ internal sealed partial record Dependencies(
         foreach (var (position, id) in Dependents.Index())
         {
             if (configuration.FindResource(id) is not (>= 0 and var resource)) continue;
-            if ((Users >> position & 1) != 0) yield return new ResourceRole(resource);
-            if ((PromotedUsers >> position & 1) != 0) yield return new ResourceRole(resource, IsPromoted: true);
+            var bit = 1UL << position;
+            if ((Users & bit) != 0) yield return new ResourceRole(resource);
+            if ((PromotedUsers & bit) != 0) yield return new ResourceRole(resource, IsPromoted: true);
         }
     }
 
     private static Dependencies[] ComputeAll(ClusterConfiguration configuration)
     {
+        // Each edge says that its First step (a stop or a demotion) must finish before its Then step begins.
         var edges = StopOrder.ForConfiguration(configuration).Edges;
         // By resource: the resources that stop directly after it, and those that stop directly before it.
         var directPrerequisites = edges.ToLookup(edge => edge.First.Resource, edge => edge.Then.Resource);
         var directDependents = edges.ToLookup(edge => edge.Then.Resource, edge => edge.First.Resource);
-        // The resources that an order names as one of several, any of which will do.
+        // The resources that an order constraint lists as alternatives, as in "start C after A or B". A group is
+        // represented by its last member (^1).
         var alternatives = new SortedSet<int>(
             from order in configuration.Orders
             where order.Sets.Count > 0
             from id in order.Firsts
             select StopOrder.GetStep(configuration, id, member: ^1, "stop").Resource);
-        // A resource that follows any one of several is not stopped for one of them.
+        // The mandatory edges, by the resource that is needed. Alternatives are left out: C can run without A.
         var userEdges = edges.Where(edge => edge.IsMandatory && !alternatives.Contains(edge.Then.Resource))
             .ToLookup(edge => edge.Then.Resource);
         return [.. configuration.Resources.Select(ComputeDependencies)];
@@ -87,13 +90,16 @@ internal sealed partial record Dependencies(
                 FindReachable(resource, directPrerequisites), dependents, BuildUserMask(isPromoted: false),
                 BuildUserMask(isPromoted: true));
 
+            // Sets the bit of each user's position in dependents. A user that the truncated list lacks gets no bit.
             ulong BuildUserMask(bool isPromoted) => chain.Where(user => user.IsDemotion == isPromoted)
                 .Select(user => Array.IndexOf(dependents, configuration.Resources[user.Resource].Id))
-                .Where(position => position >= 0).Aggregate(0UL, (bits, position) => bits | 1UL << position);
+                .Where(position => position >= 0)
+                .Aggregate(0UL, (bits, position) => bits | (1UL << position));
         }
 
-        // Returns the direct and indirect users. All are stored, because the change that deletes the resource may
-        // remove the later links of the chain too.
+        // Returns the resource's own stop, followed by the stops and demotions of its direct and indirect users.
+        // Indirect users are included, because the change that deletes the resource may also remove the constraints
+        // that lead to them. The limit is twice MaxListLength, because a user may have both a stop and a demotion.
         List<StopStep> FindTransitiveUsers(Resource resource)
         {
             var chain = new List<StopStep> { new(resource.Index) };
@@ -110,7 +116,7 @@ internal sealed partial record Dependencies(
             return chain;
         }
 
-        // A breadth-first search that returns at most Max ids, nearest first.
+        // A breadth-first search that returns at most MaxListLength ids, nearest first.
         string[] FindReachable(Resource from, ILookup<int, int> neighbours)
         {
             var found = new List<int> { from.Index };

@@ -8,15 +8,16 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, AutonomousStopPolicy autonomousStopPolicy)
 {
-    // The states in the last ResourcesLeftRunning; null if there was none, or it said that the node does not detach.
+    // The states in the last ResourcesLeftRunning event. Null if no event was raised yet, or if the last event reported
+    // that the node does not detach.
     private InstanceState[]? _lastReported;
 
     // Whether the next report is sent even if nothing has changed, because NodeLeaving has asked for one.
     private bool _mustReport;
 
     /// <summary>
-    /// Probes the stopped resources that are unmanaged or affected by maintenance. An operator may have started them by
-    /// hand, and no monitor would show it.
+    /// Probes the stopped resources that are unmanaged, or all stopped resources if any node is under maintenance. An
+    /// operator may have started such a resource here by hand, and no monitor would show it.
     /// </summary>
     public void OnNodeLeaving(NodeLeaving leaving, Effects effects)
     {
@@ -24,27 +25,35 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, Au
         _mustReport = true;
         foreach (var resource in resources.All)
         {
-            if (resource is not { State: ResourceState.Stopped, CallId: 0, IsOrphan: false, IsProbingDisabled: false })
-                continue;
+            var isStoppedAndIdle = resource is { State: ResourceState.Stopped, CallId: 0 };
+            if (!isStoppedAndIdle || resource.IsOrphan || resource.IsProbingDisabled) continue;
             var isFullyManaged = resources.IsManaged(resource) && resources.ManagementState.Maintenance.IsEmpty;
+            // ProbeUnknown below probes every resource whose state is Unknown.
             if (!isFullyManaged) resources.EnterState(resource, ResourceState.Unknown, effects);
         }
         calls.ProbeUnknown(effects);
     }
 
     /// <summary>
-    /// Reports what a leaving node leaves running, or reports that it does not detach. The list is held back while an
-    /// agent is changing or probing one of those resources, or tickets are in use here. Called after each step.
+    /// Reports what a leaving node leaves running, or reports that it does not detach. Called after each step.
     /// </summary>
     public void AfterStep(Effects effects)
     {
         if (!resources.IsLeaving || autonomousStopPolicy.MayRejoin || resources.View is not { } view) return;
         var active = resources.All.Where(each => each.State != ResourceState.Stopped);
         var canDetach = view.Level >= FeatureLevel.Detaching && active.Any() && !active.Any(resources.IsManaged);
-        if (!canDetach) ReportIfChanged(instances: null, effects);
-        else if (!active.Any(IsBusy) && !resources.Tickets.AreInUse) ReportIfChanged(ListInstanceStates(), effects);
+        if (!canDetach)
+        {
+            ReportIfChanged(instances: null, effects);
+            return;
+        }
+
+        // Wait while an agent is changing or probing an active resource, or while a resource here needs a ticket.
+        if (active.Any(IsBusy) || resources.Tickets.AreInUse) return;
+        ReportIfChanged(ListInstanceStates(), effects);
     }
 
+    /// <summary>Whether an agent is changing the resource's state, or is probing it.</summary>
     private static bool IsBusy(LocalResource resource) =>
         resource.State.IsChanging() || resource is { State: ResourceState.Unknown, CallId: not 0 };
 

@@ -18,9 +18,10 @@ namespace Ocf.Resources;
 /// view ends, and is reported as in progress. Third, an uncertain state (a probe, start or monitor that failed or never
 /// ended) is reported as Failed, not as Stopped.
 /// <para>
-/// An orphan is a resource that was deleted from the configuration and may still run; if it was renamed or replaced,
+/// An orphan is a resource that was deleted from the configuration and may still run. If it was renamed or replaced,
 /// the new resource is its successor. A resource is outdated while it runs with an older definition than the configured
-/// one. <c>CareChanged</c> says which resources are unmanaged or under maintenance.
+/// one. The management state, which arrives in the event <c>CareChanged</c>, says which resources are unmanaged or
+/// under maintenance.
 /// </para>
 /// <para>
 /// This folder runs the resources of one node. <c>Executor</c> is the component, <c>ActionRequestHandler</c> validates
@@ -282,6 +283,10 @@ public sealed class Executor : IInstantiation, IDescribed
         _autonomousStopPolicy.OnStorageChanged(effects);
     }
 
+    /// <summary>
+    /// Probes the resources that are managed again in the management state that the coordinator has sent, and confirms
+    /// that the probes have begun.
+    /// </summary>
     private void OnProbesWanted(NodeId from, ProbesWanted request, Effects effects)
     {
         _reconciler.ProbeManagedAgain(_resources.ManagementState, request.GetManagementState(_resources), effects);
@@ -385,13 +390,15 @@ public sealed class Executor : IInstantiation, IDescribed
     {
         if (_resources.Find(request.Resource) is not { } resource) return;
         resource.CleanUp();
-        // The cleanup may have confirmed that nothing runs with an old definition, which can then be replaced.
+        // If the agent rejects an outdated definition, the cleanup counts as confirmation that nothing runs with that
+        // definition (IsGone). The reconciler can then switch to the configured definition.
         if (resource.IsGone) _reconciler.Advance(resource, effects);
         _monitoring.ClearTrace(resource);
         var isDown = resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed;
         var probesEvenIfRunning = request.LooksAlways;
         var needsProbe = isDown || (probesEvenIfRunning && resource.State.IsRunning());
-        if (resource.CallId == 0 && needsProbe)
+        var isAgentIdle = resource.CallId == 0;
+        if (isAgentIdle && needsProbe)
         {
             // The operator may or may not have fixed the resource by hand, so probe it.
             _agentCalls.ProbeAgain(resource, effects);

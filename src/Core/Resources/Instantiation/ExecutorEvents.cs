@@ -6,14 +6,18 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The timer for the <c>failure-timeout</c> of a resource's last failure. <c>Resource</c> is the resource's local
-/// number. <c>Failure</c> is the version of its failure state, which makes the timer stale if it has failed again.
+/// The timer for the <c>failure-timeout</c> of a resource's last failure.
 /// </summary>
+/// <param name="Resource">The resource's <see cref="LocalResource.Number"/>, which survives a reconfiguration.</param>
+/// <param name="Failure">
+/// The version of the resource's failure state when the timer was set. A later failure makes the timer stale.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record FailureExpired(int Resource, long Failure) : Alarm;
 
 /// <summary>
-/// The timer for retrying a probe that could not be run. It is stale if the resource's state has changed.
+/// The timer for retrying a probe that could not be run. <c>Generation</c> is the resource's count of state changes
+/// when the timer was set. The timer is stale if that count has grown.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ProbeAgainDue(int Resource, long Generation) : Alarm;
@@ -33,11 +37,17 @@ public sealed record AloneTooLong : Alarm;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NotStartedAgain : Alarm;
 
-/// <summary>The timer for retrying a failed stop, if the node is still stopping resources on its own.</summary>
+/// <summary>
+/// The timer for retrying a failed stop, if the node is still stopping resources without a coordinator.
+/// <c>Generation</c> detects a stale timer, as in <see cref="ProbeAgainDue"/>.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record StopAgainDue(int Resource, long Generation) : Alarm;
 
-/// <summary>The timer on which a fenced node probes the resources that keep it from unfencing itself.</summary>
+/// <summary>
+/// The timer on which a fenced node probes its leftovers: resources that may still be active, and so keep the node from
+/// unfencing itself.
+/// </summary>
 internal sealed record LeftoversDue : Alarm;
 
 /// <summary>
@@ -66,7 +76,7 @@ public sealed record NodeLeaving(bool StopNow) : LeaveBegun
 }
 
 /// <summary>
-/// Sent by the resource manager of this node: which resources are unmanaged or under maintenance here.
+/// The management state: which resources are unmanaged or under maintenance here. Sent by this node's resource manager.
 /// </summary>
 /// <param name="IsManaged">For each group, whether this node may stop it on its own authority.</param>
 /// <param name="IsUnderMaintenance">This node is under maintenance, so not even monitors run.</param>
@@ -127,13 +137,14 @@ public sealed record StateEntered(string Resource, ResourceState State) : TopicN
 internal sealed record InstanceChanged(string Resource, ResourceState State, int FailCount, string Reason) : Event;
 
 /// <summary>
-/// Signals that the definitions were written. It needs no handler: its receiver inherits the writes as a cause, so no
-/// cluster file is replaced before they are durable.
+/// Signals that the executor has written the resource definitions. The receiver needs no handler. The host delays the
+/// receiver's later effects until those writes are durable, so no cluster file is replaced before then.
 /// </summary>
 internal sealed record DefinitionsStored : Event;
 
 /// <summary>
-/// This node begins to leave, because another node's departure ends the quorum without which its watchdog resets it.
+/// This node begins to leave, because another node's departure will end the quorum. Without quorum, this node's
+/// watchdog would reset it.
 /// </summary>
 internal sealed record LeavingWithQuorum : Event;
 
@@ -142,8 +153,11 @@ internal sealed record LeavingWithQuorum : Event;
 /// </summary>
 internal sealed record ReturnedFromReset : Event;
 
-/// <summary>Sent by fencing: whether this node may get resources.</summary>
-/// <param name="Obstacle">Why it may not. Empty while the admission is imminent, and planning waits for it.</param>
+/// <summary>Sent by fencing: whether this node is admitted, which means that it may get resources.</summary>
+/// <param name="Obstacle">
+/// The reason why the node is not admitted. It is empty if the node is admitted, or is about to be. In the second case
+/// the coordinator waits with planning.
+/// </param>
 internal sealed record AdmissionChanged(bool IsAdmitted, string Obstacle) : Event
 {
     public static AdmissionChanged Admitted { get; } = new(IsAdmitted: true, Obstacle: "");

@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// The coordinator's request that a node start, stop, promote or demote a resource (paper 4.4.1). The id makes a
 /// repeated request harmless, and the view invalidates requests from a deposed coordinator.
 /// </summary>
-/// <param name="News">What the agent is told about the other instances of a clone.</param>
+/// <param name="News">The states of the other instances of a clone, which are passed to the agent.</param>
 /// <param name="Peer">For a live migration: the node at the other end.</param>
 /// <param name="Settings">
 /// The hash of the configuration with which the action was planned; zero before protocol level 3.
@@ -56,7 +56,7 @@ internal sealed partial record ActionsRevoked(ViewId View, long UpTo) : Message
 
 /// <summary>Reports the status of one resource on the sender to the coordinator of its view.</summary>
 /// <param name="Refused">
-/// The action with the status's id was not carried out, because the node may not or cannot do it now.
+/// The node has refused the action <c>Status.ActionId</c>, because it may not or cannot carry it out now.
 /// </param>
 /// <param name="Heard">The number of the last restart, reload or cleanup request that the node has applied.</param>
 [Wire(7, 6)]
@@ -76,11 +76,14 @@ public sealed partial record ResourceReport(
 /// not requested twice.
 /// </summary>
 /// <param name="Settings">
-/// The hash of the configuration of the sender. A report counts only where the vital settings are the same, because
-/// nodes apply a change at different moments. Zero at protocol level 1, where nodes that differ share no view.
+/// The hash of the sender's configuration. Nodes apply a change at different moments, so the receiver accepts the
+/// report only if the hash shows that both agree on the vital settings (<c>SettingList.AgreeOnVital</c>). The hash is
+/// zero at protocol level 1, where nodes with different configurations never share a view.
 /// </param>
 /// <param name="First">The index of the first resource in this part.</param>
-/// <param name="Orphans">How many orphans the sender has reported just before.</param>
+/// <param name="Orphans">
+/// The number of orphans (deleted resources that may still run) in the orphan reports that precede this report.
+/// </param>
 [Wire(7, 7), ReleasedAt(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NodeReport(

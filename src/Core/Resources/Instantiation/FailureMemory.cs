@@ -7,9 +7,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Stores this node's resource failures in the replicated state (paper 4.4.2) for its next incarnation, because
-/// restarting the daemon does not repair a broken node. A reboot may, so failures are forgotten then, like every
-/// transient attribute. Failures count only for the definition that failed.
+/// Stores this node's resource failures in the replicated state (paper 4.4.2), in one node attribute for each resource.
+/// The next incarnation restores them, because restarting the daemon does not repair a broken node. A reboot may repair
+/// it, so failures from an earlier boot are not restored. Nor are they if the resource's definition has changed.
 /// </summary>
 /// <remarks>
 /// This is separate from the executor, which would otherwise have to wait for the disk before it stops a failed
@@ -117,7 +117,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         foreach (var (name, value) in changed.Changes)
         {
             if (name.Owner != self || FindResourceId(name) is not { } id) continue;
-            if (value is null) continue;
+            if (value is null) continue; // The attribute has been removed.
             if (configuration.FindResource(id) is not (>= 0 and var index)
                 || ParseAttribute(configuration.Resources[index], value, out var boot) is not { } failures)
             {
@@ -128,6 +128,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
                 continue;
             }
 
+            // Track the attribute even if it is from an earlier boot, so that a later cleanup removes it.
             _storedIds.Add(id);
             if (boot == _boot) effects.Raise(failures);
         }
@@ -142,6 +143,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
 
     /// <summary>
     /// Parses an attribute's value. Returns null if it is absent, malformed, or for another definition.
+    /// <paramref name="boot"/> is set to the id of the boot in which the failures occurred.
     /// </summary>
     internal static FailuresRecalled? ParseAttribute(Resource resource, string? value, out string boot)
     {
@@ -154,6 +156,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         var parts = origin.Split('@');
         boot = parts[0];
         if (parts is [_, var digest, ..] && digest != resource.ComputeDigest()) return null;
+        // A missing or malformed time leaves failedAt at zero.
         _ = uint.TryParse(parts.ElementAtOrDefault(2), CultureInfo.InvariantCulture, out var failedAt);
         if (!int.TryParse(countText, NumberStyles.None, CultureInfo.InvariantCulture, out var count)) return null;
         if (!Enum.TryParse<ResourceBan>(banText, out var ban)) return null;

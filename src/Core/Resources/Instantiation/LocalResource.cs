@@ -106,8 +106,8 @@ internal sealed class LocalResource(
     public bool IsLeftRunning { get; private set; }
 
     /// <summary>
-    /// Whether the resource has not yet been seen stopped with its definition. If so, what a probe finds may be the
-    /// instance of a renamed or changed resource, and may end when that one is stopped.
+    /// Whether this resource may be an alias: a second name for the instance of a renamed or changed resource. It is
+    /// true until the resource is seen stopped with its own definition. An alias ends when the other resource stops.
     /// </summary>
     public bool MayBeAlias { get; private set; } = true;
 
@@ -121,13 +121,14 @@ internal sealed class LocalResource(
     public int Number => number;
 
     /// <summary>
-    /// Whether the resource was added by a change whose orphans are not all gone, so that it may be one of them under a
-    /// new id.
+    /// Whether the resource was added while orphans existed, and some orphans still exist. The resource may then be one
+    /// of those orphans under a new id.
     /// </summary>
     public bool IsNewSinceOrphans { get; set; }
 
     /// <summary>
-    /// For an orphan: the resource that has taken over its definition under a new id, or its dependents.
+    /// For an orphan: the resource that replaces it. That is the same resource under a new id, or a new resource with
+    /// the same dependents.
     /// </summary>
     public LocalResource? Successor { get; private set; }
 
@@ -162,7 +163,7 @@ internal sealed class LocalResource(
     /// <summary>Whether the resource was running until its state became unknown.</summary>
     public bool WasRunning { get; private set; }
 
-    /// <summary>Grows with every change of state, so that timers of an older state are known as stale.</summary>
+    /// <summary>Counts the changes of state. A timer carries this count, and is stale if the count has grown.</summary>
     public long Generation { get; private set; }
 
     /// <summary>This node never probes and never starts the resource (<c>resource-discovery</c>).</summary>
@@ -185,13 +186,15 @@ internal sealed class LocalResource(
     /// <summary>The time of the last failure, in seconds since 1970; zero if there is none.</summary>
     public long FailedAt { get => FailureReason == "" ? 0 : field; private set; }
 
-    /// <summary>The call under way, or zero. A reply with another id is late or not ours.</summary>
+    /// <summary>The id of the agent call in progress; zero if the agent is free.</summary>
     public long CallId { get; private set; }
 
     /// <summary>The action of the call under way, or else of the last call.</summary>
     public AgentAction CallAction { get; private set; }
 
-    /// <summary>The last call by which the agent may have replaced the processes of the resource.</summary>
+    /// <summary>
+    /// The id of the last call that may have replaced the resource's processes, which is any call but a monitor.
+    /// </summary>
     public long LastChangingCallId { get; private set; }
 
     /// <summary>The view whose coordinator ordered the last action.</summary>
@@ -295,7 +298,8 @@ internal sealed class LocalResource(
         IsLeftRunning = false;
         // Combine the instance's agent and parameters with the new options.
         SetAppliedDefinition(AppliedDefinition);
-        if (next.FailureTimeout == previous.FailureTimeout || FailCount == 0) return;
+        var mustRescheduleExpiry = next.FailureTimeout != previous.FailureTimeout && FailCount != 0;
+        if (!mustRescheduleExpiry) return;
         _failureVersion++; // The timer of the old timeout becomes stale.
         ScheduleFailureExpiry(effects);
     }
@@ -319,7 +323,8 @@ internal sealed class LocalResource(
 
     /// <summary>Makes this resource the successor of a deleted one.</summary>
     /// <param name="effects">
-    /// Given only for a rename. The failures are then carried over, because otherwise the resource would move.
+    /// Non-null for a rename, and null for a replacement. A rename carries the failures over, because without them the
+    /// resource might be placed on another node.
     /// </param>
     public void BecomeSuccessorOf(LocalResource previous, Effects? effects = null)
     {
@@ -408,8 +413,7 @@ internal sealed class LocalResource(
 
     /// <summary>
     /// Applies changed monitor options once the agent is free, so that a monitor in progress is judged by the options
-    /// with which it began. With a passive watch, the operating system reveals the end of the resource (by a pid file,
-    /// cgroup, port or file). The host sets up such a watch only during an agent call, so a monitor is due at once.
+    /// with which it began.
     /// </summary>
     public void ApplyMonitorChange(Effects effects)
     {
@@ -417,9 +421,12 @@ internal sealed class LocalResource(
         Invariant.That(!State.IsChanging());
         _hasPendingMonitorChange = false;
         Monitors.Reconfigure(Definition);
-        // Count the next call as a changing one, because the host may so far have watched another process or file.
+        // A passive watch lets the operating system reveal the end of the resource (by a pid file, cgroup, port or
+        // file). The host may still watch the old process or file, and sets up a new watch only during an agent call.
+        // So treat the next call as one that replaces the processes, and run a monitor at once.
         LastChangingCallId = _lastCallId + 1;
         Health?.Reconfigure(Definition);
+        // Entering the current state again restarts its monitors.
         if (State.IsRunning() || State == ResourceState.Stopped)
             EnterState(State, effects, isMonitorDue: State.IsRunning() && Definition.Watch.IsPassive);
     }
@@ -448,7 +455,7 @@ internal sealed class LocalResource(
     private void UpdateInstanceFlags(ResourceState previousState, ResourceState state)
     {
         if (state is ResourceState.Started or ResourceState.Stopped) _lastPromotable = null;
-        // A failed primary stays one while it is being demoted, and no longer is one when the demotion has ended.
+        // IsFailedPrimary keeps its value during a demotion. It becomes false when the demotion ends, even in failure.
         if (state != ResourceState.Demoting)
             IsFailedPrimary = state == ResourceState.Failed && previousState != ResourceState.Demoting
                 && (previousState.MayBePromoted() || _wasFoundPromoted);
@@ -462,7 +469,7 @@ internal sealed class LocalResource(
 
         // A resource that was seen stopped with this definition is probed again. The agent accepted the definition
         // then, so an operator may have started the resource by hand, even if the agent rejects it now
-        // (a-service-that-was-moved-by-hand-outlasts-a-failed-probe).
+        // (scenario a-service-that-was-moved-by-hand-outlasts-a-failed-probe).
         var isReprobed = previousState == ResourceState.Stopped && state == ResourceState.Unknown && !MayBeAlias;
         _mayHaveRun |= state.IsRunning() || state == ResourceState.Expected || isReprobed;
     }
@@ -612,10 +619,10 @@ internal sealed class LocalResource(
     }
 
     /// <summary>
-    /// Blocks the resource after a failed stop on a node that was just reset. Another reset would run into the same
-    /// fault, and a watchdog cannot leave its node off (a-hung-file-server-causes-no-loop-of-resets). Only a plain
-    /// clone (not promotable, and not limited to one instance) may stay blocked, because its other instances do not
-    /// wait for this one.
+    /// Blocks the resource after a failed stop on a node that was just reset, instead of having the node fenced again.
+    /// Another reset would run into the same fault, and a watchdog cannot leave its node off (scenario
+    /// <c>a-hung-file-server-causes-no-loop-of-resets</c>). Only a clone that is not promotable, and not limited to one
+    /// instance, may stay blocked, because its other instances do not wait for this one.
     /// </summary>
     public void BlockIfBrokenSinceBoot()
     {
@@ -740,6 +747,7 @@ internal sealed class LocalResource(
     /// </param>
     public ResourceStatus BuildStatus(ViewId view, bool isManaged, bool endsWithOrphan)
     {
+        // Nothing of the old instance is left, and the configured definition has not been probed yet.
         if (IsGone) return ResourceStatus.Unknown with { ActionId = GetLastActionId(view) };
         var needsRestart =
             isManaged && RequiredRecovery == OnFail.Ignore && (MustRestart || endsWithOrphan) && State.IsRunning();

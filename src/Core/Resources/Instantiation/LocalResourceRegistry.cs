@@ -16,16 +16,16 @@ namespace Ocf.Resources;
 /// </remarks>
 internal abstract class LocalResourceRegistry
 {
-    /// <summary>The most deleted resources that are remembered, in each of the tables below.</summary>
+    /// <summary>The maximum size of <see cref="_leftRunning"/>, and of <see cref="_recentlyDeleted"/>.</summary>
     private const int MaxRememberedDeletions = 5000;
 
     // Resources that were deleted and left running. A new resource with the same id must find the old instance, or it
-    // would run beside it (a-resource-that-is-created-again-finds-its-old-instance).
+    // would run beside it (scenario a-resource-that-is-created-again-finds-its-old-instance).
     private readonly SortedDictionary<string, DefinitionRecord> _leftRunning = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, LocalResource> _orphans = new(StringComparer.Ordinal);
 
-    // The resources that were deleted since this node last had no orphan. When one is created again under another id,
-    // an orphan may be ordered after it, or be its old instance.
+    // The resources that were deleted since this node last had no orphan. They are kept to detect a rename in two
+    // changes: the first deletes A, and the second creates the same resource as B.
     private readonly SortedDictionary<string, Resource> _recentlyDeleted = new(StringComparer.Ordinal);
     private readonly SortedDictionary<int, LocalResource> _byNumber = [];
     private readonly DefinitionStore _store = new();
@@ -86,16 +86,17 @@ internal abstract class LocalResourceRegistry
         !ManagementState.IsUnderMaintenance && IsStoppedOnDeletion(resource);
 
     /// <summary>
-    /// Whether the resource has replaced an orphan that is to be stopped, and may be the same instance. If so and it is
-    /// running, it is restarted, so that their dependents stop first (a-replaced-file-system-stops-after-its-user).
+    /// Whether the resource has replaced an orphan that is to be stopped, and may be the same instance. If such a
+    /// resource is running, it is restarted. The restart makes its dependents stop before the orphan does (scenario
+    /// <c>a-replaced-file-system-stops-after-its-user</c>).
     /// </summary>
     public bool MayShareInstanceWithOrphan(LocalResource resource) =>
         FindReplacedOrphan(resource) is { State: not (ResourceState.StopFailed or ResourceState.Unknown) };
 
     /// <summary>
-    /// Whether an agent is changing what may be the same instance under another id. Of two concurrent unmounts one
-    /// fails, and the node would be fenced. So an action for the other id is dropped meanwhile, and the coordinator
-    /// repeats it.
+    /// Whether an agent is changing the resource's alias: its successor, or the orphan that it has replaced. Both may
+    /// be the same instance, such as one mount. Of two concurrent unmounts one fails, and the node would be fenced. So
+    /// the caller drops an action for the resource meanwhile, and the coordinator repeats the action.
     /// </summary>
     public bool IsAliasChanging(LocalResource resource)
     {
@@ -106,7 +107,7 @@ internal abstract class LocalResourceRegistry
     /// <summary>
     /// Returns the state to report. A renamed, unmanaged resource counts as running while its previous instance exists,
     /// because nothing stops that instance. Otherwise it would be started or promoted elsewhere
-    /// (a-rename-under-maintenance-starts-no-second-instance).
+    /// (scenario <c>a-rename-under-maintenance-starts-no-second-instance</c>).
     /// </summary>
     public ResourceState GetStateIncludingOrphan(LocalResource resource)
     {
@@ -129,7 +130,7 @@ internal abstract class LocalResourceRegistry
     public LocalResource? FindByCallId(long callId)
     {
         Invariant.That(callId > 0);
-        // A call id contains the resource's index, which is still right unless the configuration has changed.
+        // Fast path: a call id modulo Count is the resource's index, unless the configuration has changed since.
         if (Count > 0)
         {
             var candidate = _configured[callId % Count];
@@ -147,8 +148,9 @@ internal abstract class LocalResourceRegistry
     {
         var records = _store.Restore(started).ToArray();
         // Find renames by comparing the stored definitions with the configured ones. Leave out a stored orphan that has
-        // a successor and whose own id is configured again. For example, A was renamed to B, and is now renamed back:
-        // the record of A would hide that B has become A (a-rename-undone-by-a-restart-stops-nothing-under-its-user).
+        // a successor (Successor is not empty) and whose own id is configured again. For example, A was renamed to B,
+        // and is now renamed back: the record of A would hide that B has become A
+        // (scenario a-rename-undone-by-a-restart-stops-nothing-under-its-user).
         var previous = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
         var renamed =
             RenameDetector.FindRenames([.. previous.Select(each => each.ToResource())], Configuration.Resources);
@@ -174,7 +176,8 @@ internal abstract class LocalResourceRegistry
             else resource.Restore(record);
         }
 
-        // A resource without a stored definition still has MayBeAlias set, so it is new, and may be one of the orphans.
+        // LocalResource.Restore has cleared MayBeAlias for every resource with a stored definition. The remaining
+        // resources are new, and each may be one of the orphans under a new id.
         if (_orphans.Count > 0)
             foreach (var resource in _configured)
                 resource.IsNewSinceOrphans = resource.MayBeAlias;
@@ -241,8 +244,9 @@ internal abstract class LocalResourceRegistry
     {
         Invariant.That(next.AllNodes.Contains(Self));
         var previous = Configuration;
-        // Find the renames (old id to new id), also from resources that an earlier change deleted. Leave out such a
-        // resource if its id is configured again and its instance is gone: that id may be the new id of another one.
+        // Find the renames (old id to new id). The old id may also be that of a resource that an earlier change has
+        // deleted. Leave out such a resource if it is gone and its id is configured again, because another resource
+        // may have been renamed to that id.
         var deletedBefore = _recentlyDeleted.Values
             .Where(each => next.FindResource(each.Id) < 0 || _orphans.ContainsKey(each.Id));
         var renamed = RenameDetector.FindRenames([.. previous.Resources, .. deletedBefore], next.Resources);
@@ -378,6 +382,7 @@ internal abstract class LocalResourceRegistry
     /// discovery was turned off meanwhile.
     /// </summary>
     private static bool NeedsStoredDefinition(LocalResource resource) =>
+        // Only a gone orphan, and a stopped resource that this node never probes, need no record.
         resource is not ({ IsOrphan: true, IsGone: true } or { IsProbingDisabled: true, State: ResourceState.Stopped });
 
     private DefinitionRecord BuildRecord(LocalResource resource) => DefinitionRecord.FromResource(
@@ -408,7 +413,7 @@ internal abstract class LocalResourceRegistry
             return orphan;
         }
 
-        // A resource of that name may have been on its way here when it was deleted.
+        // A resource with this id may have been migrating here when it was deleted.
         var created = Create(next, isProbingDisabled);
         created.SuspectMigration();
         created.IsNewSinceOrphans = _orphans.Count > 0;

@@ -9,10 +9,14 @@ namespace Ocf.Resources;
 /// the view (paper 4.4.1). A change is reported in the step in which it happens.
 /// </summary>
 /// <remarks>
-/// An orphan is a resource that was deleted from the configuration and may still run; if it was renamed or replaced,
-/// the new resource is its successor. A resource is <c>Expected</c> while it may arrive here by live migration. It is
-/// only "suspected" of that if this node has no record to tell (<c>MayHaveUnrecordedMigration</c>). A node is admitted,
-/// and may get resources, once the others can fence it.
+/// An orphan is a resource that was deleted from the configuration and may still run. If it was renamed or replaced,
+/// the new resource is its successor.
+/// <para>
+/// A resource is <c>Expected</c> while it may arrive here by live migration. The <see cref="ExpectedRecord"/> on disk
+/// lists these resources. A node that starts without that record "suspects" every migratable resource of arriving
+/// (<c>MayHaveUnrecordedMigration</c>).
+/// </para>
+/// <para>A node is admitted, and may get resources, once the other nodes can fence it.</para>
 /// </remarks>
 internal sealed class LocalResources(ClusterConfiguration configuration, NodeId self)
     : LocalResourceRegistry(configuration, self)
@@ -34,18 +38,19 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     // The coordinator has revoked its actions up to this id in this view; zero if it has revoked none.
     private long _revokedUpTo;
 
-    // Whether the view really has quorum. IsQuorate is also true if the configuration ignores quorum.
+    // Whether the view really has quorum, even if the configuration ignores quorum.
     private bool _hasQuorum;
     private long _reportedWeight;
     private AdmissionChanged _admission = AdmissionChanged.Admitted;
 
-    // The members that got a full report since the last configuration change. They get another after the next change,
-    // because a member that applied that change before this node waits for it.
+    // The members that got a full report since the last configuration change. They get another full report after the
+    // next change, because a member that has applied that change earlier is waiting for this node's report.
     private NodeSet _reportedTo;
 
     /// <summary>Null until the first view of this incarnation.</summary>
     public View? View { get; private set; }
 
+    /// <summary>Whether this node may manage resources: its view has quorum, or quorum is ignored.</summary>
     public bool IsQuorate =>
         View is not null && Authority.MayManage(_hasQuorum, Configuration);
 
@@ -245,7 +250,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>
     /// Whether the resource may be promoted. Accepting writes is as dangerous as a start. A promotion is also refused
     /// if it would be undone at once, because this node is leaving or its newer score is about to be committed
-    /// (an-instance-is-not-promoted-by-a-score-that-it-has-replaced).
+    /// (scenario <c>an-instance-is-not-promoted-by-a-score-that-it-has-replaced</c>).
     /// </summary>
     public bool MayPromote(LocalResource resource) =>
         MayActivate && !IsLeaving && !IsQuorumEnding && resource.Definition.IsPromotable
@@ -273,10 +278,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         var wasExpected = resource.State == ResourceState.Expected;
         var wasOnlySuspected = resource.MayHaveUnrecordedMigration;
         resource.EnterState(state, effects);
-        // The ExpectedRecord lists the resources that are migrating here, and is written when that list changes. But
-        // suspicions are not written until the last one is resolved: the next incarnation would read the remaining ones
-        // as real migrations, which keep a node fenced (a-suspected-migration-keeps-no-node-from-unfencing). Without a
-        // record, it merely suspects every resource again.
+        // The ExpectedRecord lists the resources that are migrating here, and is written when that list changes.
+        // The exception is a suspected migration: the record is written only when the last suspicion is resolved.
+        // An earlier write would list the remaining suspects, and the next incarnation would treat them as real
+        // migrations, which keep a node fenced (scenario a-suspected-migration-keeps-no-node-from-unfencing).
         var mustWriteRecord = wasOnlySuspected
             ? wasExpected && !All.Any(each => each.MayHaveUnrecordedMigration)
             : wasExpected || state == ResourceState.Expected;
@@ -311,7 +316,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     }
 
     /// <summary>
-    /// In a cluster with a witness, reports the total weight of the groups that run here whenever it changes.
+    /// In a cluster with a witness, reports the total weight of the groups that run here whenever it changes. The
+    /// weight lets the witness prefer the partition that runs the more important services.
     /// </summary>
     private void ReportWeight(Effects effects)
     {
@@ -406,9 +412,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (!IsAdmitted(resource)
             && status is { State: ResourceState.Stopped or ResourceState.Unknown, Ban: ResourceBan.None })
         {
-            // An obstacle bans the resource here. Without one, admission is imminent, and "unknown" makes planning
-            // wait.
-            if (_admission.Obstacle != "") return status with { Ban = ResourceBan.Here, Reason = _admission.Obstacle };
+            // If admission has an obstacle, ban the resource here. Otherwise the node is about to be admitted, and
+            // the state Unknown makes the coordinator wait with planning.
+            var hasObstacle = _admission.Obstacle != "";
+            if (hasObstacle) return status with { Ban = ResourceBan.Here, Reason = _admission.Obstacle };
             if (_hasQuorum) return status with { State = ResourceState.Unknown };
         }
 
@@ -434,8 +441,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private OrphanStatus BuildOrphanStatus(LocalResource orphan, ViewId view)
     {
         Invariant.That(orphan.OrphanDependencies is not null);
-        // An orphan that is left running or was removed counts as stopped. One that its successor may still adopt
-        // counts as unknown.
+        // An orphan that is left running, or was removed from the table, counts as stopped. An orphan counts as unknown
+        // while its successor's first probe may still adopt the running instance.
         ResourceState state;
         if (!IsStoppedOnDeletion(orphan) || FindByNumber(orphan.Number) is null) state = ResourceState.Stopped;
         else if (orphan.Successor?.Predecessor == orphan) state = ResourceState.Unknown;

@@ -83,13 +83,15 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     /// <summary>Tracks which resources may be promoted, and reports changes in the use of the tickets.</summary>
     public void AfterStep(bool isLeaving, Effects effects)
     {
-        foreach (var resource in _bindings.Where(each => each.IsPromotedOnly).Select(FindResource)
-            .OfType<LocalResource>())
+        var promotableResources =
+            _bindings.Where(each => each.IsPromotedOnly).Select(FindResource).OfType<LocalResource>();
+        foreach (var resource in promotableResources)
         {
+            var isKnownUnpromoted = resource.State is ResourceState.Stopped or ResourceState.Started;
             var mayBePromoted = resource.State is ResourceState.Unknown or ResourceState.Promoting
                 or ResourceState.Promoted or ResourceState.Demoting;
-            if (resource.State is ResourceState.Stopped or ResourceState.Started)
-                _mayBePromoted.Remove(resource.Number);
+            // Any other state, such as Failed, says nothing new about the role, and leaves the set unchanged.
+            if (isKnownUnpromoted) _mayBePromoted.Remove(resource.Number);
             else if (mayBePromoted) _mayBePromoted.Add(resource.Number);
         }
 
@@ -129,7 +131,8 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
             // A CallId of zero means that no agent call is in progress.
             if (FindResource(binding) is not { State: ResourceState.Failed, CallId: 0 } resource) continue;
             if (FindLease(binding) is not { State: LeaseState.Draining } || resources.IsManaged(resource)) continue;
-            if (_reprobeGenerations.GetValueOrDefault(resource.Number) == resource.Generation) continue;
+            var isAlreadyScheduled = _reprobeGenerations.GetValueOrDefault(resource.Number) == resource.Generation;
+            if (isAlreadyScheduled) continue;
             _reprobeGenerations[resource.Number] = resource.Generation;
             effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.Generation));
         }

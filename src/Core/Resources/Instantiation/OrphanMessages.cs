@@ -7,6 +7,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// The status of an orphan: an instance of a resource that has been deleted. It is reported as stopped when it is gone.
 /// </summary>
+/// <remarks>The texts are limited in bytes, so their bound allows four bytes for each character.</remarks>
 /// <param name="Fences">Whether the node is to be fenced if the stop fails.</param>
 [Wire, Since(FeatureLevel.Definitions)]
 internal sealed partial record OrphanStatus(

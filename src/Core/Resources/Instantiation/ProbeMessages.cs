@@ -4,9 +4,12 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Asks a node to probe the resources that the coordinator is about to manage again. The node's log may not have the
-/// command yet, so the message lists what remains unmanaged or under maintenance.
+/// Asks a node to probe the resources that the coordinator is about to manage again, after an operator's command has
+/// ended a maintenance or made a group managed. That command may not have reached the node's log yet, so the message
+/// lists what remains unmanaged or under maintenance after the command.
 /// </summary>
+/// <param name="Round">Numbers the coordinator's requests. The answer repeats it.</param>
+/// <param name="Maintenance">The nodes that remain under maintenance.</param>
 /// <param name="Unmanaged">The groups that a command has made unmanaged.</param>
 /// <param name="Managed">The groups that a command has made managed, overriding the cluster file.</param>
 [Wire(6, 11), Since(FeatureLevel.Reprobes)]
@@ -27,6 +30,7 @@ internal sealed partial record ProbesWanted(
         localResources.Configuration.Properties.MaintenanceMode
             || Maintenance.Contains(localResources.Self)) { Maintenance = Maintenance };
 
+    /// <summary>The cluster file's setting (<c>group.IsManaged</c>) applies unless a command overrides it.</summary>
     private bool IsManaged(ResourceGroup group) =>
         !group.IsUnderMaintenance && (group.IsManaged ? !Unmanaged.Contains(group.Id) : Managed.Contains(group.Id));
 }

@@ -42,7 +42,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
     public void ClearTrace(LocalResource resource) => _traces?.Forget(resource.Number);
 
     public void ClearTracesOfDeleted(Effects effects) =>
-        _traces?.Forget(each => resources.FindByNumber(each) is not { IsOrphan: false }, effects);
+        _traces?.Forget(number => resources.FindByNumber(number) is not { IsOrphan: false }, effects);
 
     public void Step(in Input input, Effects effects)
     {
@@ -105,7 +105,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
     {
         Invariant.That(resource.Health is not null || !resource.State.IsRunning());
         if (resource.IsOrphan) return;
-        // The concern is the reason why the resource is degraded. It has changed since the last status report.
+        // Report if the resource has become degraded or healthy, or is degraded for another reason.
         if (resource.HasUnreportedConcern) resources.ReportStatus(resource, effects);
         if (!resources.IsMonitored(resource.Definition.Index)) return;
         // Apply the failure that QueueFailure has stored, now that the agent is free.
@@ -172,7 +172,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
     private void OnProcessEnded(Instant now, LocalResource resource, ResourceProcessEnded ended, Effects effects)
     {
         Invariant.That(ended.Resource == resource.Definition.Id);
-        // The process was watched since an older call, and a later call may have replaced the resource's processes.
+        // ended.Call is the agent call during which the host began to watch the process. A later call, such as a stop,
+        // may have ended the process on purpose.
         var mayBeCausedByAgent = ended.Call < resource.LastChangingCallId;
         if (mayBeCausedByAgent || !resource.State.IsRunning()) return;
         var watchesProcess = resource.Definition.Watch.IsPassive;

@@ -123,8 +123,9 @@ public readonly partial record struct ResourceStatus(
     public bool IsAtRest => State != ResourceState.Unknown && !State.IsChanging();
 
     /// <summary>
-    /// Whether a probe is in progress. Only an agent that cannot be launched leaves the state unknown for long; any
-    /// other failure predates this probe (a-failed-instance-outlasts-its-user-while-another-is-probed).
+    /// Whether a probe is in progress. The state Unknown means that, unless the agent could not be launched. Any other
+    /// failure in <c>Failed</c> is from before the probe
+    /// (scenario <c>a-failed-instance-outlasts-its-user-while-another-is-probed</c>).
     /// </summary>
     internal bool IsBeingProbed => State == ResourceState.Unknown && Failed?.Outcome != AgentOutcome.CouldNotRun;
 
@@ -133,7 +134,9 @@ public readonly partial record struct ResourceStatus(
         ? reason
         : reason[..(char.IsLowSurrogate(reason[MaxReason]) ? MaxReason - 1 : MaxReason)];
 
-    /// <inheritdoc cref="Message.IsPlausible"/>
+    /// <summary>
+    /// Validates a received status: a recovery that is more severe than a restart requires a counted failure.
+    /// </summary>
     internal bool IsPlausible => Demands <= OnFail.Restart || FailCount > 0;
 }
 

@@ -61,15 +61,25 @@ internal sealed class StopOrder
         var firstAction = order.FirstAction;
         var thenAction = order.ThenAction;
         var isMandatory = order is { Kind: OrderKind.Mandatory, Symmetrical: true };
-        // An order between stops applies as written. A symmetrical order between starts applies in reverse.
+        var ordersTwoStops = IsStopOrDemote(firstAction) && IsStopOrDemote(thenAction);
+        var ordersTwoStarts = !IsStopOrDemote(firstAction) && !IsStopOrDemote(thenAction);
+        var appliesInReverse = ordersTwoStarts && order is { Symmetrical: true, Kind: not OrderKind.Serialize };
+        // A group has stopped when its first member (0) has, and it begins to stop with its last member (^1).
         foreach (var first in order.Firsts)
-            if (IsStopOrDemote(firstAction) && IsStopOrDemote(thenAction))
-                yield return new(
+        {
+            if (ordersTwoStops)
+            {
+                // "Stop A, then stop B" applies as written.
+                yield return new StopEdge(
                     GetStep(first, member: 0, firstAction), GetStep(order.Then, member: ^1, thenAction), isMandatory);
-            else if (order is { Symmetrical: true, Kind: not OrderKind.Serialize } && !IsStopOrDemote(firstAction)
-                && !IsStopOrDemote(thenAction))
-                yield return new(
+            }
+            else if (appliesInReverse)
+            {
+                // "Start A, then start B" implies "stop B, then stop A".
+                yield return new StopEdge(
                     GetStep(order.Then, member: 0, thenAction), GetStep(first, member: ^1, firstAction), isMandatory);
+            }
+        }
     }
 
     private StopStep GetStep(string id, Index member, string action) => GetStep(_cluster, id, member, action);

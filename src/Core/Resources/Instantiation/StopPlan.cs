@@ -9,13 +9,13 @@ internal readonly record struct StopSubject(
 /// <summary>
 /// Orders the stops and demotions that one node performs without a coordinator (paper 4.4.1), whatever the reason: a
 /// lost quorum, lease or storage, or a deletion. The caller adds the required steps, and then asks which are ready to
-/// begin. Both the node and the forecast use it.
+/// begin. The node uses it, and so does the code that forecasts what a node would stop.
 /// </summary>
 /// <param name="getIncomingEdges">The edges that lead to a step.</param>
 internal sealed class StopPlan(
     int resourceCount, Func<int, StopSubject> getSubject, Func<StopStep, IEnumerable<StopEdge>> getIncomingEdges)
 {
-    // Both arrays are indexed by StopStep.Index: 2 * resource for the stop, and 2 * resource + 1 for the demotion.
+    // Both arrays are indexed by StopStep.Index, and have two entries for each resource: its stop and its demotion.
     // They hold how urgently the step is required, and the cached result of GetWaitReason (null until computed).
     private readonly Urgency[] _urgencies = new Urgency[2 * resourceCount];
     private readonly WaitReason?[] _waits = new WaitReason?[2 * resourceCount];
@@ -42,7 +42,8 @@ internal sealed class StopPlan(
     }
 
     public bool IsUrgent(int resource) =>
-        _urgencies[2 * resource] == Urgency.Urgent || _urgencies[2 * resource + 1] == Urgency.Urgent;
+        _urgencies[new StopStep(resource).Index] == Urgency.Urgent
+        || _urgencies[new StopStep(resource, IsDemotion: true).Index] == Urgency.Urgent;
 
     /// <summary>Adds a step, and the steps of the resources that must go down before it.</summary>
     /// <param name="isUrgent">
@@ -75,7 +76,7 @@ internal sealed class StopPlan(
         for (var i = 0; i < resourceCount; i++)
         {
             // Every planned stop implies a planned demotion, so checking the demotion covers both.
-            if (_urgencies[2 * i + 1] == Urgency.None) continue;
+            if (_urgencies[new StopStep(i, IsDemotion: true).Index] == Urgency.None) continue;
             // The resource's next step is its demotion while it may be promoted, and then its stop.
             var step = new StopStep(i, IsDemotion: getSubject(i).MayBePromoted);
             // An urgent step does not wait for steps that are stuck.
@@ -106,13 +107,14 @@ internal sealed class StopPlan(
         path.Add(step.Index);
         var wait = WaitReason.None;
         // Besides its configured predecessors, a stop waits for the demotion of the same resource.
+        var ownDemotion = new StopStep(step.Resource, IsDemotion: true);
         var edges = step.IsDemotion
             ? getIncomingEdges(step)
-            : getIncomingEdges(step).Append(new(new(step.Resource, IsDemotion: true), step, IsMandatory: true));
+            : getIncomingEdges(step).Append(new StopEdge(ownDemotion, step, IsMandatory: true));
         foreach (var (first, _, isMandatory) in edges.Where(edge => !path.Contains(edge.First.Index)))
         {
-            // "first" is the predecessor. If it has to wait, or has nothing to do, this step inherits its wait. If it
-            // is outstanding and may begin, this step waits for the predecessor itself.
+            // If the predecessor has to wait, or has nothing to do, this step waits for whatever the predecessor waits
+            // for. If the predecessor is outstanding and may begin, this step waits for the predecessor itself.
             var edgeWait = GetWaitReason(first, path);
             var mayFirstBegin =
                 edgeWait == WaitReason.None || (edgeWait == WaitReason.ForFailed && IsUrgent(first.Resource));

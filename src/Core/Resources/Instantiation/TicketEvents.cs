@@ -3,7 +3,9 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>What a node may do with the resources of an arbitrated ticket.</summary>
+/// <summary>
+/// What a node may do with the resources of an arbitrated ticket, which is a ticket that a site holds by a lease.
+/// </summary>
 internal enum LeaseState
 {
     /// <summary>The resources must stop.</summary>
@@ -16,6 +18,8 @@ internal enum LeaseState
     /// The ticket is being revoked or handed over: the coordinator stops the resources, and none may start.
     /// </summary>
     Draining,
+
+    /// <summary>This node has a lease, so the resources may start and run.</summary>
     Held,
 }
 
@@ -40,13 +44,16 @@ internal sealed record TicketsIdle(IReadOnlyList<string> Tickets) : Event
 }
 
 /// <summary>How well this site serves the resources of an arbitrated ticket, or would if it held the ticket.</summary>
-/// <param name="Shortfall">How many of its resources would not run; <see cref="Unusable"/> if none would.</param>
+/// <param name="Shortfall">
+/// The number of the ticket's resources that would not run at this site; <see cref="Unusable"/> if none would run.
+/// </param>
 /// <param name="Missing">
 /// One of the resources that would not run; empty if there is none, or it is not known yet.
 /// </param>
 /// <param name="IsServing">All enabled resources of the ticket are running.</param>
 /// <param name="MayMove">
-/// No resource is missing by an operator's choice, and the site is able to stop the others.
+/// Whether the ticket may move to another site. It may if no resource is down because an operator wants it so, and this
+/// site is able to stop the running resources.
 /// </param>
 internal readonly record struct TicketUse(
     string Ticket, int Shortfall, string Missing = "", bool IsServing = false, bool MayMove = false)
@@ -61,8 +68,8 @@ internal readonly record struct TicketUse(
 internal sealed record TicketUsesChanged(IReadOnlyList<TicketUse> Uses) : Event;
 
 /// <summary>
-/// Raised by the coordinator: the site is about to lose its quorum to leaving members, which wait for
-/// <see cref="SiteClosed"/>.
+/// Raised by the coordinator when so many members are leaving that the site will lose its quorum. Those members wait
+/// for <see cref="SiteClosed"/> before they leave.
 /// </summary>
 /// <param name="Tickets">The tickets whose resources stop when the quorum ends.</param>
 internal sealed record SiteClosing(ViewId View, IReadOnlyList<string> Tickets) : Event;

@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Counts the actions in progress, and determines which limit holds a further one back. <c>node-action-limit</c> and
 /// <c>batch-limit</c> count only actions that are at least as urgent, so that slow starts do not keep a node from
-/// stopping or restarting something else (slow-starts-do-not-delay-a-recovery).
+/// stopping or restarting something else (scenario <c>slow-starts-do-not-delay-a-recovery</c>).
 /// </summary>
 /// <param name="table">The reported states, which show what has failed on which node.</param>
 internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceTable table)
@@ -87,8 +87,9 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
 
     public void Add(in PlannedAction action, PeerNews? update)
     {
-        _inProgress.Add((action, GetUrgency(action, update)));
-        AdjustCounts(action.Node, _inProgress[^1].Urgency, change: 1);
+        var urgency = GetUrgency(action, update);
+        _inProgress.Add((action, urgency));
+        AdjustCounts(action.Node, urgency, change: 1);
     }
 
     /// <summary>Removes the action on that resource and node, which must have been added.</summary>
@@ -102,7 +103,7 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
 
     private static bool IsStop(AgentAction action) => action is AgentAction.Stop or AgentAction.Demote;
 
-    /// <summary>A notification is as urgent as the action that waits for it.</summary>
+    /// <summary>Returns the action's urgency. A notification is as urgent as the action that it announces.</summary>
     private Urgency GetUrgency(in PlannedAction action, PeerNews? update)
     {
         var effectiveAction =

@@ -55,7 +55,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         Array.Clear(_rounds);
         _transitions.Clear();
         Invariant.That(_previousView is null || newView.Id.CompareTo(_previousView.Id) > 0);
-        // A node that has just started does not know which nodes were lost meanwhile.
+        // In its first view, this node does not know which nodes were lost earlier, so it assumes that all were.
         var lostNodes = _previousView is null ? view.Configuration.AllNodes : NodeSet.Empty;
         foreach (var member in _previousView?.Members ?? [])
             if (!newView.Contains(member.Node) || newView.IncarnationOf(member.Node) != member.Incarnation)
@@ -203,7 +203,8 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         foreach (var earlierPhase in CloneTransition.Phases.TakeWhile(phase => phase != action))
         {
             if (remainingWork.GetNodesFor(earlierPhase) is not { IsEmpty: false } pendingNodes) continue;
-            // An instance that awaits its stop and is not active has failed. Without that stop it is not listed at all.
+            // An instance that awaits its stop and is not running has failed. It was listed as active only because of
+            // that stop, so remove it from the active instances too.
             var failed = earlierPhase == AgentAction.Stop ? pendingNodes - GetActiveNodes(resource) : NodeSet.Empty;
             transition =
                 transition.WithoutAction(earlierPhase, pendingNodes) with { Active = transition.Active - failed };
@@ -224,17 +225,22 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     /// </summary>
     private void NotifyOfLostInstances(int resource, NodeSet notKnownOff, Effects effects)
     {
-        // Until all members have reported, no instance is known to run (LostInstanceTests).
+        // Wait until all members have reported, because only then is it known which instances run and need notifying.
         if (!reports.AreComplete) return;
         var table = reports.Table;
         // A node that is a member again has lost its instance only if it reports the instance as stopped.
-        _unannouncedLosses[resource] -= view.Members - table.In(resource, ResourceState.Stopped);
+        var membersThatMayRunIt = view.Members - table.In(resource, ResourceState.Stopped);
+        _unannouncedLosses[resource] -= membersThatMayRunIt;
         var stoppedNodes = _unannouncedLosses[resource] - notKnownOff;
         if (stoppedNodes.IsEmpty || !IsIdle(resource)) return;
         _unannouncedLosses[resource] -= stoppedNodes;
         // The stop has already happened, so the round begins at its "after" notifications.
-        var round = new Round(AgentAction.Stop, stoppedNodes) { HasBegun = true, HasEnded = true,
-            NodesToNotify = GetActiveNodes(resource) };
+        var round = new Round(AgentAction.Stop, stoppedNodes)
+        {
+            HasBegun = true,
+            HasEnded = true,
+            NodesToNotify = GetActiveNodes(resource),
+        };
         if (!NotifyRemaining(resource, round, effects)) _rounds[resource] = round;
         Invariant.That(_rounds[resource] is not null || GetActiveNodes(resource).IsEmpty);
     }

@@ -9,8 +9,9 @@ namespace Ocf.Resources;
 /// those nodes, so a degraded node whose fencing takes long does not delay the recovery from another node's loss.
 /// </summary>
 /// <remarks>
-/// The coordinator to which a lost node reported knows what that node runs, provided that no other quorate view can
-/// have sent it an action since (<see cref="View.After"/>). In every other case the node may run anything.
+/// The coordinator knows from a lost node's last reports what that node runs. That knowledge holds only if no other
+/// quorate view can have sent the node an action since. <see cref="View.After"/> shows that: it names the previous
+/// view if no other quorate view can have come in between. In every other case the lost node may run anything.
 /// </remarks>
 internal sealed class LostNodeTracker(ManagerView view)
 {
@@ -21,7 +22,9 @@ internal sealed class LostNodeTracker(ManagerView view)
     private readonly NodeSet[] _idleMembers = new NodeSet[view.Configuration.Resources.Count];
     private View? _previousView = view.Current;
 
-    /// <summary>By resource: the nodes that may run it, if they are neither members nor off.</summary>
+    /// <summary>
+    /// By resource: the nodes that may run it. An entry matters only for a node that is neither a member nor known off.
+    /// </summary>
     public IReadOnlyList<NodeSet> PossibleHosts => _possibleHosts;
 
     /// <summary>Updates the sets for a new view from the previous view's reports, before those are discarded.</summary>
@@ -50,15 +53,17 @@ internal sealed class LostNodeTracker(ManagerView view)
                 && !mayBeStartedByHand(SchedulerModel.GetOrCreate(view.Configuration).GroupOf(i));
             if (!areHostsKnown)
             {
-                _possibleHosts[i] = view.Configuration.AllNodes;
+                _possibleHosts[i] = view.Configuration.AllNodes | newView.Nodes;
                 _idleMembers[i] = NodeSet.Empty;
+                continue;
             }
+
             _possibleHosts[i] |= newView.Nodes;
-            if (!areHostsKnown) continue;
             // A member is idle if it has reported the resource as stopped. It is also idle if it was idle before and
             // has not reported since, because no action is sent to a member before its report
             // (scenario lost-large-packets-are-found-before-a-failover).
-            var idle = (reports.Table.In(i, ResourceState.Stopped) & reported) | (_idleMembers[i] - reported);
+            var reportedAsStopped = reports.Table.In(i, ResourceState.Stopped) & reported;
+            var idle = reportedAsStopped | (_idleMembers[i] - reported);
             // Exclude the members with a sign of activity. A report comes in parts, so even a member that has not
             // reported in full may have shown that a probe found the resource.
             foreach (var node in idle)
@@ -76,10 +81,10 @@ internal sealed class LostNodeTracker(ManagerView view)
 
     /// <summary>
     /// Whether the nodes that are missing from the view may have started the resource in a partition of their own. Two
-    /// partitions can act at once in a pair, or where quorum is ignored. The other partition may then start it in two
-    /// cases:
-    /// 1. The resource is a clone. That partition counts each node of this view as one instance, which may leave it
-    /// room for another (scenario a-split-pair-keeps-to-clone-max).
+    /// partitions can act at once only in a two-node cluster, or where quorum is ignored (<c>MayHaveRival</c>). The
+    /// other partition may then start the resource in two cases:
+    /// 1. The resource is a clone. The other partition counts each node of this view as one instance, and may still be
+    /// below <c>clone-max</c> (scenario a-split-pair-keeps-to-clone-max).
     /// 2. There are remote nodes. That partition can attach a lost remote node, and fencing the partition does not stop
     /// what it has started there (scenario a-remote-node-that-changes-sides-is-fenced-before-a-takeover).
     /// </summary>

@@ -112,10 +112,10 @@ internal sealed class PendingActionTracker
     }
 
     /// <summary>
-    /// Handles a request that was never transmitted, because this node's slow disk held it back. Each send or resend of
-    /// an action is one "copy", and <c>Copies</c> counts those that may have left this node. If none remains, the
-    /// action is withdrawn and planned again, and the result is true. Otherwise it stays pending, because its node may
-    /// be executing it, and a resource that was started elsewhere now would run twice.
+    /// Handles a request that was never transmitted, because this node's slow disk held it back. Returns true if the
+    /// action was withdrawn, so that it is planned again. That happens only if no other send of the same action may
+    /// have left this node; <c>Copies</c> counts those sends. Otherwise the action stays pending: its node may be
+    /// executing it, and the resource would run twice if it were started elsewhere now.
     /// </summary>
     public bool TryWithdraw(RunAction request)
     {
@@ -131,8 +131,9 @@ internal sealed class PendingActionTracker
         if (_pending[slot] is not { Progress: Progress.Ordered } pending) return false;
         Invariant.That(pending.Copies > 0);
         Invariant.That(pending.Action == request.Action);
-        _pending[slot] = pending with { Copies = pending.Copies - 1 };
-        var mayAnotherCopyHaveLeft = pending.Copies > 1; // "pending" still has the count from before the decrement.
+        var remainingCopies = pending.Copies - 1;
+        _pending[slot] = pending with { Copies = remainingCopies };
+        var mayAnotherCopyHaveLeft = remainingCopies > 0;
         if (mayAnotherCopyHaveLeft) return false;
         RemoveAction(slot);
         return true;

@@ -4,12 +4,13 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Keeps the coordinator from acting on resources that are managed again, until all members have begun to probe them
-/// (paper 4.4.5). The coordinator learns of the command before the members do, and their last reports do not show what
-/// an operator has started by hand.
+/// (paper 4.4.5). An operator may have started such a resource by hand, and the members' last reports do not show that.
+/// The coordinator learns of the command that manages it again before the members do, and so must ask them to probe.
 /// </summary>
 /// <remarks>
 /// 1. <see cref="RecordUnmanaged"/> collects the groups that are unmanaged and the nodes that are under maintenance.
-/// 2. When a new operator state ends one of these, <see cref="ApplyOperatorState"/> asks all members to probe.
+/// 2. When a new operator state (the effect of all commands so far) manages one of those groups again, or ends one of
+/// those maintenances, <see cref="ApplyOperatorState"/> begins a round: it asks all members to probe.
 /// 3. Until all have answered, <see cref="ExcludeAwaitingProbes"/> shows the groups to the planner as unmanaged.
 /// 4. After the last answer, the collection starts again from what the current state still leaves unmanaged.
 /// </remarks>
@@ -99,9 +100,9 @@ internal sealed class ReprobeTracker(ManagerView view)
 
     /// <summary>
     /// Returns for each group whether it is managed and not waiting for probes. When the maintenance of a node ends,
-    /// all groups wait, because an operator may have moved any resource away from that node by hand. That node's probe
-    /// could find the resource gone before the member that now runs it has been asked to probe, and it would be started
-    /// twice (scenario a-service-that-was-moved-by-hand-waits-for-a-late-member).
+    /// all groups wait. For example, an operator has moved a resource by hand from n1, which was under maintenance, to
+    /// n2. If n1 reports it stopped before n2 has probed, the coordinator would start it a second time
+    /// (scenario a-service-that-was-moved-by-hand-waits-for-a-late-member).
     /// </summary>
     public IReadOnlyList<bool> ExcludeAwaitingProbes(IReadOnlyList<bool> isManaged)
     {

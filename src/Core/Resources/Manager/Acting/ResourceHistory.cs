@@ -32,21 +32,24 @@ public sealed class ResourceHistory
     /// <summary>Queues the line <c>RESOURCE ACTION NODE REASON</c>. A timer publishes the queued lines.</summary>
     internal void Add(in PlannedAction action, ClusterConfiguration configuration, Plan plan, Effects effects)
     {
+        // Expect and Monitor are steps of a live migration that change no resource, so they are not listed.
         if (action.Action is AgentAction.Expect or AgentAction.Monitor) return;
-        if (_pendingLines.Count == Topics.MaxEvents) return;
+        if (_pendingLines.Count == Topics.MaxEvents) return; // The batch is full, so the line is dropped.
         if (_pendingLines.Count == 0) effects.After(BatchInterval, new HistoryDue());
         var reason = plan.Explanations.Explain(action);
+        var shortReason = reason.Length > MaxReasonLength ? reason[..MaxReasonLength] + "..." : reason;
         _pendingLines.Add(
             $"{configuration.Resources[action.Resource].Id} {action.Action.Word()} {configuration.NameOf(action.Node)} "
-            + (reason.Length > MaxReasonLength ? reason[..MaxReasonLength] + "..." : reason).ReplaceLineEndings(" "));
+            + shortReason.ReplaceLineEndings(" "));
     }
 
+    /// <summary>Publishes the queued lines, each prefixed with the current time.</summary>
     internal void OnDue(HistoryDue due, Effects effects)
     {
         Invariant.That(_pendingLines.Count > 0);
         var date = due.Date.ToString(CultureInfo.InvariantCulture);
-        // A ProgramCommand is dropped when too many are queued, which happens on a coordinator that ignores its lack of
-        // quorum.
+        // Publish by ProgramCommand, because that kind of command is dropped when too many are queued. The queue would
+        // otherwise grow without bound on a coordinator that acts without quorum, and so cannot commit.
         foreach (var lines in _pendingLines.Chunk(LinesPerEvent))
         {
             var text = string.Join('\n', lines.Select(line => $"{date} {line}"));

@@ -29,9 +29,9 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
         var node = request.Node == "" ? view.Self : cluster.FindNode(request.Node);
         var subject = CommandSubjectResolver.FindIndex(kind, request.Subject, cluster);
         var isValidSubject = CommandSubjectResolver.IsValidSubject(kind, request.Subject, cluster);
-        // An id that is no subject itself may name a unique clone or a bundle, and is then expanded to its instances.
-        // That is impossible with an idempotency key, which cannot cover several commands. It is also impossible for a
-        // move or a switchover, since no single node can run all instances.
+        // An id that names no resource or group may name a unique clone or a bundle, and is then expanded to its
+        // instances. That is impossible with an idempotency key, which cannot cover several commands. It is also
+        // impossible for a move or a switchover, since no single node can run all instances.
         var mayBeExpanded = request.Once == "" && request.Action != OperatorAction.Move;
         var isBatch = !isValidSubject && mayBeExpanded && !kind.IsSwitchover;
         var instances =
@@ -50,8 +50,8 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
 
         // The lifetime of a move or ban in seconds, rounded up; zero for none.
         var lifetimeSeconds = (request.Lifetime.Ticks + TimeSpan.TicksPerSecond - 1) / TimeSpan.TicksPerSecond;
-        // A checked move is refused or withdrawn unless the group then runs as intended. Every move is checked unless
-        // it is forced, and a single ban is checked if the client asks for that.
+        // A "checked" move is refused or withdrawn unless the group then runs as intended. Every move is checked unless
+        // it is forced. request.IsMove marks a ban that stands for a move away from a node, and is checked as well.
         var isCheckedMove = request is { Action: OperatorAction.Move, IsForced: false } || (request.IsMove && !isBatch);
         var command = new OperatorCommand(request.Action, node ?? view.Self, subject)
         {
@@ -156,7 +156,8 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
     /// <summary>Returns why the command's options are invalid; null if they are valid.</summary>
     private static string? FindValidationError(OrderGiven request, OperatorActionKind kind)
     {
-        // Only a leave takes no key. It must name the incarnation instead, or state that any incarnation will do.
+        // A leave is the only command without an idempotency key. Instead it must name the incarnation that is to
+        // leave, or state that any incarnation will do.
         var lacksIncarnation = request is { Life: 0, IsForAnyLife: false };
         if (!kind.TakesKey && (request.Once != "" || lacksIncarnation))
             return $"'{kind.Word}' takes no key, but the incarnation of the node";

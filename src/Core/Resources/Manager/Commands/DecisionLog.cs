@@ -24,8 +24,8 @@ internal sealed class DecisionLog(ManagerView view)
     /// <summary>The number of maximum-size entries that fit into one command.</summary>
     private const int MaxEntriesPerCommand = 4;
 
-    // The log's last report. WholeIn is the view for which the log has caught up (default if none), and IsAgreed says
-    // that the entries are committed.
+    // The last notification from the replicated log. Its WholeIn is the id of the view in which the log has caught up
+    // (default if none), and its IsAgreed says that its entries are committed.
     private DecisionsLogged _logged = new(Entries: [], WholeIn: default, IsAgreed: true);
     private bool _hasRequestedCatchUp;
 
@@ -56,12 +56,14 @@ internal sealed class DecisionLog(ManagerView view)
 
     public void OnLogged(DecisionsLogged logged)
     {
+        // The log reports that it has caught up in the current view only after RequestCatchUp.
         Invariant.That(logged.WholeIn == default || logged.WholeIn != view.Id || _hasRequestedCatchUp);
         _logged = logged;
         IsResponsePending = false;
         State = ReadState(logged);
         Regroupings = [.. logged.Entries.Where(IsRegrouping).Select(each => DecodePayload(each).Unpack<Regrouping>())];
-        // Epoch zero is that of the initial state. A node that holds no decisions would otherwise seem up to date.
+        // Only the initial state has epoch zero. If a stored state had it too, a node without any stored state would
+        // seem to be up to date.
         Invariant.That(State is null || State.Epoch > 0);
     }
 
@@ -71,7 +73,8 @@ internal sealed class DecisionLog(ManagerView view)
         OperatorState[] parts =
             [.. logged.Entries.Where(each => !IsRegrouping(each))
                 .Select(each => DecodePayload(each).Unpack<OperatorState>())];
-        Invariant.That(parts.Count(part => part.Overrides.Count != 1) <= 1); // Each entry but the head is one group.
+        // Every entry except the head holds the overrides of exactly one group.
+        Invariant.That(parts.Count(part => part.Overrides.Count != 1) <= 1);
         // The head entry sorts last.
         if (logged.Entries is not [.., { Key: HeadKey }]) return null;
         return parts[^1] with
@@ -173,7 +176,7 @@ internal sealed class DecisionLog(ManagerView view)
             if (write.Kind != StateActionKind.Set) return write is { Kind: StateActionKind.Remove, Key: not HeadKey };
             if (!Base64.IsValid(write.Value)) return false;
             var payload = new Payload(Convert.FromBase64String(write.Value));
-            // Each heir of a regrouping must name the new id that inherits the commands.
+            // A regrouping's Heirs map old ids to new ones. Each must name the new id (To) that inherits the commands.
             if (write.Key.StartsWith(RegroupingKeyPrefix, StringComparison.Ordinal))
                 return payload.DecodesAs<Regrouping>(change => change.Heirs.All(each => each.To != ""));
             return payload.DecodesAs<OperatorState>(part => part.IsPlausible && FitsKey(part, write.Key));

@@ -10,7 +10,8 @@ namespace Ocf.Resources;
 internal sealed class LifetimeCountdowns
 {
     /// <summary>
-    /// The remaining time is recorded once a tenth of it has passed, but at intervals within these bounds.
+    /// Bounds of the interval at which a lifetime's remaining time is written to the operator state ("recorded"). The
+    /// interval is a tenth of the remaining time that was last recorded.
     /// </summary>
     private const long MinRecordSeconds = 10, MaxRecordSeconds = 600;
 
@@ -19,14 +20,16 @@ internal sealed class LifetimeCountdowns
     /// </summary>
     private const long RoundingToleranceSeconds = 2;
 
-    // The end of each lifetime, on the monotonic clock and as a date. The key is the number of the decision.
+    // The end of each lifetime, on the monotonic clock (At) and in seconds since 1970 (Date). The key identifies the
+    // command that created the move or ban.
     private SortedDictionary<(ulong Epoch, ulong Change), (Instant At, long Date)> _ends = [];
     private Instant _now;
     private long _unixTimeSeconds;
 
     /// <summary>
     /// Updates the countdowns. A lifetime's <c>Left</c> is its recorded remaining time in seconds, and <c>Until</c> is
-    /// its recorded end as a date. A known countdown is never extended.
+    /// its recorded end as a date. A lifetime whose <c>Left</c> is zero has no countdown, and ends at <c>Until</c>. A
+    /// countdown that is already running is never extended.
     /// </summary>
     public void Update(IReadOnlyList<Lifetime> lifetimes, Instant now, long unixTimeSeconds)
     {
@@ -40,7 +43,8 @@ internal sealed class LifetimeCountdowns
             var end = now + TimeSpan.FromSeconds(lifetime.Left);
             var (previousEnd, previousEndDate) = previousEnds.GetValueOrDefault(key, (end, lifetime.Until));
             if (previousEnd < end) end = previousEnd;
-            // Show the recorded date, or else the one shown before, as long as it is close to the computed one.
+            // Compute the end date for display. Rounding must not make it fluctuate, so prefer the recorded date, and
+            // then the previously displayed date, if it is close to the computed date.
             var endDate = unixTimeSeconds + SecondsUntil(end);
             if (Math.Abs(endDate - lifetime.Until) <= 1) endDate = lifetime.Until;
             else if (Math.Abs(endDate - previousEndDate) <= RoundingToleranceSeconds) endDate = previousEndDate;
@@ -68,9 +72,13 @@ internal sealed class LifetimeCountdowns
     /// Whether the remaining time should be recorded. A starting node counts from the last record, so without records
     /// each restart would begin the lifetime again.
     /// </summary>
-    public bool IsRecordDue(Lifetime lifetime) => lifetime.Left > 0
-        && lifetime.Left - GetRemainingSeconds(lifetime) >= Math.Clamp(
-            lifetime.Left / 10, MinRecordSeconds, MaxRecordSeconds);
+    public bool IsRecordDue(Lifetime lifetime)
+    {
+        if (lifetime.Left <= 0) return false;
+        var secondsSinceRecord = lifetime.Left - GetRemainingSeconds(lifetime);
+        var recordIntervalSeconds = Math.Clamp(lifetime.Left / 10, MinRecordSeconds, MaxRecordSeconds);
+        return secondsSinceRecord >= recordIntervalSeconds;
+    }
 
     /// <summary>
     /// Returns the state without the expired moves and bans, and with the remaining times that are due to be recorded.
@@ -84,6 +92,7 @@ internal sealed class LifetimeCountdowns
         return state with { Lifetimes = [.. recorded] };
     }
 
+    /// <summary>Returns the seconds from the last update until the instant, rounded up.</summary>
     private long SecondsUntil(Instant end) =>
         ((end - _now).Ticks + TimeSpan.TicksPerSecond - 1) / TimeSpan.TicksPerSecond;
 }
