@@ -11,8 +11,9 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
         "recover", VerbFamily.Operator,
         """
         description: >-
-          An operator has the partition of this node go on without the absent members, if none of them has power.
-          They lose their votes, which reconfigure gives back. At the end of for they start with empty disks.
+          An operator makes the partition of this node continue without the absent members, if none of them has power.
+          The absent members lose their votes, which the verb reconfigure can give back. When the step's time
+          (its key for) is over, they start with empty disks.
         $ref: "#/definitions/nodes"
         examples:
           - n1
@@ -47,6 +48,7 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
             });
         }
 
+        // The undo action: the members that the recovery left out return as new machines, with empty disks.
         return () =>
         {
             foreach (var node in replaced) stage.Injector.ReplaceDisk(node, () => Restart.PowerOnOrStart(stage, node));

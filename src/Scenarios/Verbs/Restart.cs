@@ -73,6 +73,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
 
     internal override void Run(StepExecution run, Action onDone)
     {
+        // Resolving fixes the random choices, so each resulting verb names its nodes and DownFor.First is its downtime.
         var restarts = run.Resolve(this).Actions.OfType<Restart>().ToList();
         var pending = restarts.Sum(restart => restart.Nodes.Named.Count);
         if (pending == 0) onDone();
@@ -105,6 +106,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         var incarnation = stage.Injector.GetIncarnation(node);
         stage.Report(node, new LeaveWanted());
         stage.Injector.SendCommand(OperatorAction.Leave, node, subject: 0);
+        // The incarnation number changes as soon as the daemon ends.
         stage.RunWhen(
             () => stage.Injector.GetIncarnation(node) != incarnation, () => StartAgain(stage, node, downFor, done));
         stage.Schedule(StopTimeout, () =>
@@ -134,9 +136,9 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
             });
         }
 
-        // Wait longer the next time, since a second fencing shows that the device is slow. Interrupting each
-        // confirmation would cause an endless loop. See the scenario
-        // a-node-that-is-switched-on-too-early-is-fenced-once-more.
+        // Powers the fenced node on after a delay. If the node is fenced a second time, the device was probably still
+        // confirming the first power-off. So later delays add the node's longest fencing timeout; otherwise the node
+        // would be fenced endlessly. See the scenario a-node-that-is-switched-on-too-early-is-fenced-once-more.
         void StartLater()
         {
             stage.Schedule(powerOnDelay, Start);
@@ -155,6 +157,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
     private static bool IsFencedOff(IScenarioHost stage, NodeId node) =>
         stage.Facts.Fenced(node) && !stage.Facts.HasPower(node);
 
+    /// <summary>Whether the node has rejoined: its view contains every healthy member that it can reach.</summary>
     private static bool IsMember(IScenarioHost stage, NodeId node)
     {
         // A remote node is in no view. It has quorum once it is attached.

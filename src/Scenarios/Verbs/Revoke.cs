@@ -5,7 +5,10 @@ namespace Ocf.Scenarios;
 /// <summary>
 /// A verb that revokes a ticket or puts it in standby, like <c>ocf ticket revoke</c> and <c>ocf ticket standby</c>.
 /// </summary>
-/// <param name="TicketGrant">The ticket and the nodes at which the command is given, held as the opposite verb.</param>
+/// <param name="TicketGrant">
+/// Names the ticket and the nodes at which the command is given. The <see cref="Grant"/> verb has the same keys, so it
+/// is reused to hold them. It is never executed.
+/// </param>
 /// <param name="IsStandby">True to put the ticket in standby instead of revoking it.</param>
 internal sealed record Revoke(Grant TicketGrant, bool IsStandby) : DirectVerb
 {
@@ -13,7 +16,8 @@ internal sealed record Revoke(Grant TicketGrant, bool IsStandby) : DirectVerb
         "revoke", VerbFamily.Operator,
         """
         description: >-
-          An operator revokes a ticket. At the end of for it is granted again, unless the for of every grant is over.
+          An operator revokes a ticket. When the step's time (its key for) is over, the ticket is granted again,
+          provided that a grant step for it is still in force.
         type: object
         required: [ticket]
         additionalProperties: false
@@ -55,11 +59,13 @@ internal sealed record Revoke(Grant TicketGrant, bool IsStandby) : DirectVerb
 
     internal override Action Execute(IScenarioHost stage)
     {
+        // The state null means "revoked".
         TicketGrant.SetTicketState(stage, IsStandby ? "standby" : null);
         return () =>
         {
-            if (stage.Injector.OperatorIntent.PendingGrants.Contains(TicketGrant.Ticket))
-                TicketGrant.SetTicketState(stage, AttributeName.Granted);
+            // Undo: grant the ticket again if a grant step is still in force. Otherwise the ticket ends up revoked.
+            var isGrantInForce = stage.Injector.OperatorIntent.PendingGrants.Contains(TicketGrant.Ticket);
+            if (isGrantInForce) TicketGrant.SetTicketState(stage, AttributeName.Granted);
             else if (IsStandby) TicketGrant.SetTicketState(stage, state: null);
         };
     }

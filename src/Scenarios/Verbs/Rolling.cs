@@ -8,6 +8,8 @@ namespace Ocf.Scenarios;
 /// clean restart is done when the node is a member again, and a wait when its condition holds.
 /// </summary>
 /// <param name="Order">The order of the nodes, or empty for their order in the configuration.</param>
+/// <param name="Nodes">The nodes to visit. Ignored if <paramref name="Order"/> is not empty.</param>
+/// <param name="Each">The steps to run for each node.</param>
 public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Order, IReadOnlyList<Step> Each) : Verb
 {
     internal static VerbKind Definition { get; } = new(

@@ -9,7 +9,8 @@ namespace Ocf.Scenarios;
 internal static class StageCommandExtensions
 {
     /// <summary>
-    /// How long a node may still leave after its command was undone, because a leave cannot be cancelled.
+    /// How long to wait for a node to leave. A leave cannot be cancelled, so the node may still leave this long after
+    /// the step that commanded the leave has been undone.
     /// </summary>
     private static readonly TimeSpan LeaveTimeout = TimeSpan.FromSeconds(90);
 
@@ -64,8 +65,12 @@ internal static class StageCommandExtensions
         () => stage.Now > deadline || (stage.Injector.HasBooted(node) && !stage.Facts.IsUp(node)),
         () => stage.Schedule(StartDelay, () =>
         {
-            // If another step killed the node, leave its restart to that step.
-            if (stage.Now > deadline || (stage.Facts is IExactTruth exact && !exact.IsLetGo(node))) return;
+            if (stage.Now > deadline) return;
+
+            // A node that is down without having left cleanly was killed by another step, which will also restart it.
+            // Only the simulator (IExactTruth) can tell the difference.
+            var wasKilled = stage.Facts is IExactTruth exact && !exact.IsLetGo(node);
+            if (wasKilled) return;
             stage.Injector.Start(node);
 
             // Keep watching until the deadline, because a leave may still be pending.

@@ -6,6 +6,7 @@ namespace Ocf.Scenarios;
 /// A verb with which an operator asks to promote another instance of a clone. The cluster may refuse, and the request
 /// is not repeated.
 /// </summary>
+/// <param name="Command">Either a switchover or a forced promotion. This record implements both verbs.</param>
 /// <param name="Group">Index in <c>ClusterConfiguration.Groups</c>.</param>
 /// <param name="To">The target is the first of these nodes. If there is none, nothing happens.</param>
 internal sealed record Switchover(OperatorAction Command, int Group, NodeSelector To) : DirectVerb
@@ -52,7 +53,7 @@ internal sealed record Switchover(OperatorAction Command, int Group, NodeSelecto
             description: A promotable clone.
           to:
             $ref: "#/definitions/nodes"
-            description: The node to promote; the first, if the word stands for several.
+            description: The node to promote. If the value selects several nodes, the first is used.
         examples:
           - {resource: vip, to: n2}
         """,

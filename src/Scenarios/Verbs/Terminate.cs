@@ -11,8 +11,8 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
         "terminate", VerbFamily.Operator,
         """
         description: >-
-          An agent on each of the nodes has its own node fenced. They are switched on at the end of for, but not
-          before that has happened.
+          An agent on each of the nodes asks for its own node to be fenced. A node is switched on again when the
+          step's time (its key for) is over, but not before the node has been fenced.
         $ref: "#/definitions/nodes"
         examples:
           - n2
@@ -41,13 +41,15 @@ internal sealed record Terminate(NodeSelector Nodes) : DirectVerb
             var incarnation = stage.Injector.GetIncarnation(node);
             var isRefused = false;
             stage.Report("command", node, "is to be fenced, as an agent there has asked");
-            // The first request only returns the node's incarnation. The second names it, and so asks for the fencing.
+            // The request is sent twice. The answer to the first only gives the node's incarnation (Life), and fences
+            // nothing. The second request includes that incarnation, and causes the fencing.
             stage.Injector.SendRequest(node, new TerminateNode("an agent"), answer =>
             {
                 if (answer is NodeFenced { Life: { } confirmedIncarnation })
                     stage.Injector.SendRequest(node, new TerminateNode("an agent", confirmedIncarnation), _ => { });
                 else isRefused = true;
             });
+            // The undo waits until the fencing has happened or was refused, and then brings the node back.
             undo += () => stage.RunWhen(
                 () => isRefused || !stage.Facts.IsUp(node) || stage.Injector.GetIncarnation(node) != incarnation,
                 () => Restart.PowerOnOrStart(stage, node));

@@ -12,9 +12,9 @@ public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
         "upgrade", VerbFamily.Operator,
         """
         description: >-
-          Installs the newest release of the program, which runs from the next start of the node on; for that, let
-          a restart follow. All nodes of a scenario with this verb begin with an earlier release; protocol-levels says
-          with which. In the lab that is a commit, which the first such run builds from the history of the repository.
+          Installs the newest release of Ocf. The node runs it from its next start, so add a restart step afterwards.
+          In a scenario with this verb, all nodes begin with an earlier release, which protocol-levels selects.
+          In the lab, the first such run builds that release from a commit in the repository's history.
         $ref: "#/definitions/nodes"
         examples: [n1, all]
         """,
@@ -22,17 +22,24 @@ public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
 
     public override VerbKind Kind => Definition;
 
-    /// <summary>Whether the nodes of a scenario begin with an earlier release.</summary>
+    /// <summary>
+    /// Whether the scenario contains an upgrade step, in which case its nodes begin with an earlier release.
+    /// </summary>
     public static bool IsIn(Scenario scenario) =>
         scenario.Steps.Any(step => step.Verb.GetParts(scenario.Cluster).OfType<Upgrade>().Any());
 
     /// <summary>
-    /// Returns the newest protocol level of a node before and after its upgrade. The default is fixed and does not
-    /// follow the releases, because the claims in scenario files refer to levels by number.
+    /// Returns the highest protocol level that a node supports before its upgrade (<c>Oldest</c>) and after it
+    /// (<c>Newest</c>).
     /// </summary>
-    internal static LevelRange GetProtocolLevels(Scenario scenario) =>
-        scenario.ProtocolLevels
-            ?? (IsIn(scenario) ? new(Oldest: 1, Newest: 2) : new(ProtocolLevel.Newest, ProtocolLevel.Newest));
+    internal static LevelRange GetProtocolLevels(Scenario scenario)
+    {
+        if (scenario.ProtocolLevels is { } configuredLevels) return configuredLevels;
+
+        // This default does not follow the releases, because the claims in scenario files refer to levels by number.
+        if (IsIn(scenario)) return new(Oldest: 1, Newest: 2);
+        return new(ProtocolLevel.Newest, ProtocolLevel.Newest);
+    }
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.Upgrade];
 

@@ -98,12 +98,13 @@ internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbe
                 $"{reader.Where} has 'think' and 'rate'; one says how often it asks");
         var think = context.Values.Span(thinkNode, "'think'") ?? ExponentialWithMean(DefaultThinkTime);
         if (context.Values.Scalar(rateNode, "'rate'") is not { } rate) return think;
+        // A rate is written as COUNT/s or COUNT/m, such as 50/s.
         var parts = rate.Value.Split('/');
         if (parts.Length == 2 && parts[1] is "s" or "m"
             && int.TryParse(parts[0], NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             && count is > 0 and <= MaxRate)
         {
-            // All clients together send 'count' requests per unit, so each of them sends one per clients / count units.
+            // Each client sends its share of the requests. For example, 4 clients at 50/s each wait 4/50 s on average.
             var ticksPerUnit = parts[1] == "s" ? TimeSpan.TicksPerSecond : TimeSpan.TicksPerMinute;
             return ExponentialWithMean(new TimeSpan(ticksPerUnit * clients / count));
         }

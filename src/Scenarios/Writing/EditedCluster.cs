@@ -6,11 +6,14 @@ namespace Ocf.Scenarios;
 /// Maintains the cluster file that the simulated operators want, in the simulator or the lab. It is the scenario's
 /// file, with the edits that are in force and then the last <see cref="ClusterChange"/> applied.
 /// </summary>
+/// <param name="original">The scenario's cluster, without any edit.</param>
 /// <param name="apply">Makes the test environment apply a change on top of the edited cluster.</param>
+/// <param name="killClient">Kills the client that is applying a file. Returns false if no client runs.</param>
 internal sealed class EditedCluster(
     ClusterConfiguration original, Action<ClusterConfiguration, ClusterChange> apply, Func<bool> killClient)
     : IClusterEditor
 {
+    // The edits in force, oldest first. Each is a command line, such as "resource update db version=2".
     private List<string> _edits = [];
     private ClusterChange _change = new();
 
@@ -20,8 +23,12 @@ internal sealed class EditedCluster(
 
     public string? AddEdit(string edit) => TryApply([.. _edits, edit], _change);
 
-    public string? RemoveEdit(string edit) =>
-        TryApply([.. _edits.Where((_, i) => i != _edits.LastIndexOf(edit))], _change);
+    /// <summary>Removes the last occurrence of the edit.</summary>
+    public string? RemoveEdit(string edit)
+    {
+        var removedIndex = _edits.LastIndexOf(edit);
+        return TryApply([.. _edits.Where((_, i) => i != removedIndex)], _change);
+    }
 
     public bool KillClient() => killClient();
 
@@ -31,8 +38,9 @@ internal sealed class EditedCluster(
         string? error = null;
         var edited = edits.Count == 0 ? original : Edits.Apply(edits, out error);
         if (edited is null) return error;
-        if ((change.Removed is { } group && !ClusterChange.CanRemove(edited, group))
-            || (!change.Absent.IsEmpty && edited.Locations.Count > 0))
+        var isGroupRemovalBlocked = change.Removed is { } group && !ClusterChange.CanRemove(edited, group);
+        var removesNodesDespiteLocations = !change.Absent.IsEmpty && edited.Locations.Count > 0;
+        if (isGroupRemovalBlocked || removesNodesDespiteLocations)
             return "a scenario cannot have an added constraint while a resource or node is removed";
         _edits = edits;
         _change = change;

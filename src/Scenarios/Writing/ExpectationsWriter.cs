@@ -6,6 +6,7 @@ internal sealed class ExpectationsWriter(Scenario scenario)
     public YamlMapping Write(Expectations expect)
     {
         var builder = new MappingBuilder();
+        // Promises are the invariants to check. Named are those among them that the scenario lists explicitly.
         var isEmpty = expect is { Claims.Count: 0, Limits.Count: 0 };
         if (isEmpty || expect.Named.Count > 0 || !expect.Promises.SequenceEqual(scenario.Testbed.Promises))
             builder.Add("invariants", MappingBuilder.Words(ListInvariantNames(expect)));
@@ -30,8 +31,11 @@ internal sealed class ExpectationsWriter(Scenario scenario)
     private IEnumerable<string> ListInvariantNames(Expectations expect)
     {
         var defaults = scenario.Testbed.Promises;
-        if (!defaults.All(expect.Promises.Contains) || defaults.All(expect.Named.Contains))
-            return expect.Promises.Select(invariant => invariant.Word).DefaultIfEmpty("none");
+        var includesAllDefaults = defaults.All(expect.Promises.Contains);
+        var canAbbreviateDefaults = includesAllDefaults && !defaults.All(expect.Named.Contains);
+        if (!canAbbreviateDefaults) return expect.Promises.Select(invariant => invariant.Word).DefaultIfEmpty("none");
+
+        // One word stands for all defaults. It is followed by the opt-in invariants and the explicitly named ones.
         return expect.Promises.Where(invariant => invariant.IsOnRequest || expect.Named.Contains(invariant))
             .Select(invariant => invariant.Word).Prepend(ExpectationsReader.DefaultWord);
     }
@@ -45,6 +49,7 @@ internal sealed class ExpectationsWriter(Scenario scenario)
                 .Add("check", "linearizable")
                 .Mapping;
         var builder = new MappingBuilder().Add("id", claim.Id).Add("that", MappingBuilder.Quote(claim.That.Text));
+        // After, During and Outside are indexes of steps. A negative index means that the key is absent.
         if (claim.HasDeadline)
             return builder
                 .AddUnless(claim.After < 0, "after", GetStepId(claim.After))
@@ -64,6 +69,7 @@ internal sealed class ExpectationsWriter(Scenario scenario)
     private YamlScalar? WriteWindowEdge(WindowEdge? edge)
     {
         if (edge is null) return null;
+        // An edge is either a step or, if its step index is negative, a fixed time.
         return MappingBuilder.Word(edge.Step < 0 ? TimeText.Write(edge.Time) : GetStepId(edge.Step));
     }
 

@@ -7,8 +7,8 @@ namespace Ocf.Scenarios;
 public static class ScenarioWriter
 {
     /// <summary>
-    /// Returns the scenario file that a seed generates, which runs only that seed. Returns null if the scenario does
-    /// not generate its cluster.
+    /// Returns the scenario file that a seed generates. That file runs only this seed. Returns null if the scenario
+    /// has a fixed cluster instead of generating one from the seed.
     /// </summary>
     public static string? Generate(Scenario scenario, ulong seed)
     {
@@ -57,6 +57,9 @@ public static class ScenarioWriter
         ? null
         : new YamlSequence(Place: default, [.. scenario.Workloads.Select(Write)]);
 
+    /// <summary>
+    /// Writes one workload. A kind of workload without keys (<c>Keys</c> is 0) has no <c>timeout</c> either.
+    /// </summary>
     private static YamlMapping Write(Workload workload) => new MappingBuilder()
         .Add("id", workload.Id)
         .Add("kind", workload.Kind.Name)

@@ -10,10 +10,12 @@ namespace Ocf.Scenarios;
 public static class SimulatedCluster
 {
     /// <summary>
-    /// A fence agent whose meta-data are the only sign that it unfences. No node is registered with it at first.
+    /// A simulated fence agent that needs unfencing, which only its meta-data reveal, and not its name or parameters.
+    /// At first no node is registered with its device.
     /// </summary>
     internal const string UnfencingAgent = "sim:unfencing";
 
+    /// <summary>The parameters of fence devices that affect the simulation. All others are dropped.</summary>
     private static readonly string[] ModelledParameters =
         ["delay", "method", "pcmk_off_action", "pcmk_reboot_action", "pcmk_status_action"];
 
@@ -42,7 +44,10 @@ public static class SimulatedCluster
         return ClusterWriter.BuildTree(sanitized, devices);
     }
 
-    /// <summary>Applies a function to each group, and to the patterns from which replicas are written.</summary>
+    /// <summary>
+    /// Applies a function to each group. A group that is an instance of a clone also refers to the clone's template
+    /// group (<c>Owner.Pattern</c>), from which the file is written, so the function is applied to the template too.
+    /// </summary>
     internal static ClusterConfiguration MapGroups(
         ClusterConfiguration cluster, Func<ResourceGroup, ResourceGroup> change)
     {
@@ -57,8 +62,8 @@ public static class SimulatedCluster
     }
 
     /// <summary>
-    /// Returns the cluster annotated with what its fence devices really cut, for the test environment and the checkers.
-    /// Each node must discover that for itself.
+    /// Returns the cluster annotated with what each fence device really cuts off (its scope). Only the test environment
+    /// and the checkers get this version, because the nodes must discover the scopes themselves.
     /// </summary>
     internal static ClusterConfiguration WithActualFenceScopes(ClusterConfiguration cluster) =>
         AgentScopes.ApplyScopes(cluster, running: null, GetFenceAbilities);
@@ -73,6 +78,7 @@ public static class SimulatedCluster
     private static FencingDevice WithoutSecrets(FencingDevice device) =>
         device with { Parameters = [.. device.Parameters.Where(each => ModelledParameters.Contains(each.Key))] };
 
+    /// <summary>Replaces each heuristics command of the witness with one that always succeeds.</summary>
     private static T? WithoutCommands<T>(T? witness)
         where T : WitnessOptions => witness is null ? null : witness with
         {
@@ -87,9 +93,16 @@ public static class SimulatedCluster
         Members = [.. group.Members.Select(member => member with { Parameters = [.. GetModelledParameters(member)] })],
     };
 
+    /// <summary>Returns the parameters of a resource that affect the simulation.</summary>
     private static IEnumerable<KeyValuePair<string, string>> GetModelledParameters(Resource resource) =>
-        resource.Parameters.Where(each => resource.IsDatabase
-            ? each.Key is DatabaseSettings.ModeKey or DatabaseSettings.MaxLagKey or DatabaseSettings.NodesKey
-                or DatabaseSettings.NeverSyncKey
-            : KernelDlmModel.IsClusterFileSystem(each) || each is { Key: "rep_mode", Value: "async" });
+        resource.Parameters.Where(each => IsModelledParameter(resource, each));
+
+    private static bool IsModelledParameter(Resource resource, KeyValuePair<string, string> parameter)
+    {
+        if (resource.IsDatabase)
+            return parameter.Key is DatabaseSettings.ModeKey or DatabaseSettings.MaxLagKey or DatabaseSettings.NodesKey
+                or DatabaseSettings.NeverSyncKey;
+        var selectsAsyncReplication = parameter is { Key: "rep_mode", Value: "async" };
+        return KernelDlmModel.IsClusterFileSystem(parameter) || selectsAsyncReplication;
+    }
 }

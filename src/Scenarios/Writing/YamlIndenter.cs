@@ -20,14 +20,24 @@ internal sealed class YamlIndenter
         _lines = [.. text.Split('\n').Select(line => line.TrimEnd())];
         _targetIndents = new int[_lines.Length];
         Array.Fill(_targetIndents, -1);
+
+        // First pass: the lines that begin with a key or a list item.
         AssignIndents(root, indent: 0);
+
+        // Second pass: comments and continuation lines. 'shift' is how far the last key or item line has moved.
         var shift = 0;
         for (var i = 0; i < _lines.Length; i++)
         {
-            if (_targetIndents[i] >= 0) shift = _targetIndents[i] - GetOriginalIndent(i);
+            var beginsWithKeyOrItem = _targetIndents[i] >= 0;
+            if (beginsWithKeyOrItem)
+            {
+                shift = _targetIndents[i] - GetOriginalIndent(i);
+            }
             else if (_lines[i] != "")
-                _targetIndents[i] =
-                    Math.Max(0, IsComment(i) ? GetCommentIndent(i, shift) : GetOriginalIndent(i) + shift);
+            {
+                var indent = IsComment(i) ? GetCommentIndent(i, shift) : GetOriginalIndent(i) + shift;
+                _targetIndents[i] = Math.Max(0, indent);
+            }
         }
     }
 
@@ -59,8 +69,8 @@ internal sealed class YamlIndenter
     }
 
     /// <summary>
-    /// Sets a line's indentation if the key or item is the first thing on it. An item begins at its dash, so its first
-    /// key does not count.
+    /// Sets a line's indentation if the key or item at the zero-based <paramref name="column"/> is the first thing on
+    /// the line. In <c>- id: a</c> the item begins at the dash, so the key <c>id</c> does not set the indentation.
     /// </summary>
     private void SetIndent(Place place, int column, int indent)
     {
@@ -68,6 +78,9 @@ internal sealed class YamlIndenter
         if (_targetIndents[line] < 0 && column == GetOriginalIndent(line)) _targetIndents[line] = indent;
     }
 
+    /// <summary>
+    /// Returns the entries that stand in the text: the merge key <c>&lt;&lt;</c>, and not the entries that it brings in.
+    /// </summary>
     private static IEnumerable<YamlEntry> GetEntriesAsWritten(YamlMapping mapping) =>
         mapping.Merge is { } merge ? mapping.Entries.Where(each => !each.IsMerged).Append(merge) : mapping.Entries;
 
@@ -78,10 +91,12 @@ internal sealed class YamlIndenter
     private int GetCommentIndent(int line, int shift)
     {
         for (var next = line + 1; next < _lines.Length; next++)
-            if (_lines[next] != "" && !IsComment(next))
-                return _targetIndents[next] >= 0 && GetOriginalIndent(line) <= GetOriginalIndent(next)
-                    ? _targetIndents[next]
-                    : GetOriginalIndent(line) + shift;
+        {
+            if (_lines[next] == "" || IsComment(next)) continue;
+            var belongsToNextLine = _targetIndents[next] >= 0 && GetOriginalIndent(line) <= GetOriginalIndent(next);
+            return belongsToNextLine ? _targetIndents[next] : GetOriginalIndent(line) + shift;
+        }
+
         return GetOriginalIndent(line) + shift;
     }
 

@@ -27,6 +27,7 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
     {
         var name = $"{domain}/{owner}";
         var index = _streams.Count;
+        // Open every stream in the fallback too, because a recorded stream may run out and then continues there.
         var fallbackStream = afterwards?.Open(domain, owner);
         if (index >= recording.Streams.Count && fallbackStream is { } opened) return opened;
         if (index == recording.Streams.Count) throw new DivergedException($"{name} is not in the recording");
@@ -36,10 +37,13 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
         return index;
     }
 
-    public long Choose(int stream, long count) =>
-        afterwards is not null && (stream >= _streams.Count || _streams[stream].IsAtEnd)
-            ? afterwards.Choose(stream, count)
-            : _streams[stream].ReadChoice(count);
+    public long Choose(int stream, long count)
+    {
+        if (afterwards is not null && IsBeyondRecording(stream)) return afterwards.Choose(stream, count);
+        return _streams[stream].ReadChoice(count);
+    }
+
+    private bool IsBeyondRecording(int stream) => stream >= _streams.Count || _streams[stream].IsAtEnd;
 
     /// <summary>Decodes the recorded choices of one stream in order.</summary>
     private sealed class StreamCursor(ChoiceRecording.Stream stream)
@@ -53,6 +57,7 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
 
         public bool IsAtEnd => _position == stream.Bytes.WrittenCount;
 
+        /// <summary>Returns the next recorded choice among <paramref name="count"/> alternatives.</summary>
         public long ReadChoice(long count)
         {
             if (IsAtEnd) throw new DivergedException($"{Name} wants more than the {ChoicesRead} choices that it made");
@@ -69,6 +74,7 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
             return choice;
         }
 
+        /// <summary>Reads seven bits per byte, lowest first. A byte's top bit says that another byte follows.</summary>
         private ulong ReadVarint()
         {
             var bytes = stream.Bytes.WrittenSpan;

@@ -13,11 +13,16 @@ public sealed record CoverageRow(string Group, string Name, long Count);
 public sealed class Coverage(Testbed testbed)
 {
     private readonly long[] _faultCounts = new long[testbed.Verbs.Faults.Count];
+
+    // The testbed has one probe for each protocol state that is counted. A probe recognizes when its state is reached.
     private readonly long[] _stateCounts = new long[testbed.Probes.Count];
     private readonly long[] _messageCounts = new long[testbed.Messages.Max(message => message.Tag) + 1];
     private FeaturePairs? _pairs;
 
-    /// <summary>How many runs had each feature; empty unless the runs were fully generated.</summary>
+    /// <summary>
+    /// How many runs had each feature. A feature is an option that a seed may choose when it generates the whole
+    /// scenario, so this is empty for other scenarios.
+    /// </summary>
     public IEnumerable<(string Name, long Runs)> Features => _pairs?.RunCounts ?? [];
 
     /// <summary>
@@ -83,7 +88,8 @@ public sealed class Coverage(Testbed testbed)
 
     internal void CountFault(Verb verb)
     {
-        if (testbed.Verbs.FaultOf(verb) is >= 0 and var kind) _faultCounts[kind]++;
+        var faultIndex = testbed.Verbs.FaultOf(verb);
+        if (faultIndex >= 0) _faultCounts[faultIndex]++;
     }
 
     private static void Add(long[] sums, long[] counts)

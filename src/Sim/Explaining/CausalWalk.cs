@@ -69,7 +69,7 @@ internal sealed class CausalWalk(RecordedRun run)
     {
         while (_eventsToExplain.TryDequeue(out var start))
         {
-            // The event visited just before, which the current one caused. At the start of a chain it has no content.
+            // The event visited just before, which the current event caused. It is empty at the start of a chain.
             var effect = default(RecordedEvent);
             foreach (var recorded in run.Recording.CausesOf(start))
             {
@@ -128,8 +128,8 @@ internal sealed class CausalWalk(RecordedRun run)
     }
 
     /// <summary>
-    /// Adds the clue for a key event. If an injected fault of a fence device or an agent may have caused the event, it
-    /// also queues that fault. The violation that is being explained is no clue to itself.
+    /// Adds the clue for a key event. If an injected fault of a fence device or an agent may have caused the event,
+    /// also queues that fault. A broken invariant gets no clue, because it is the failure that is being explained.
     /// </summary>
     private void AddKeyEventClue(KeyEvent keyEvent)
     {
@@ -140,6 +140,7 @@ internal sealed class CausalWalk(RecordedRun run)
                 return;
             case FenceAsked or FenceAnswered:
                 if (FindActiveFault<FailDevice>(keyEvent.Number) is { } device) _eventsToExplain.Enqueue(device.Number);
+                // The fence device may have answered "off" although the node still has power.
                 if (keyEvent.What is FenceAnswered { Outcome: PowerOutcome.Off } answer
                     && run.HasPower(answer.Target, keyEvent.Number))
                 {
@@ -158,8 +159,8 @@ internal sealed class CausalWalk(RecordedRun run)
     }
 
     /// <summary>
-    /// Returns the last injected fault of this type, on a power switch or an agent; null if there is none or it has
-    /// ended.
+    /// Returns the last injected fault of this type, which is a fault of a fence device or an agent. Returns null if
+    /// there is no such fault, or if it has ended.
     /// </summary>
     private RecordedDeed? FindActiveFault<T>(long eventNumber)
         where T : Verb
@@ -177,6 +178,7 @@ internal sealed class CausalWalk(RecordedRun run)
     /// </summary>
     private void AddAgentActionClues(RecordedEvent recorded, RecordedStep step, RunAction action)
     {
+        // If a message triggered the action, its sender decided. Otherwise the node decided by itself.
         var decider = recorded.Kind == RecordedKind.Message ? recorded.From ?? step.Node : step.Node;
         var actionText = $"{action.Action.ToString().ToLowerInvariant()} {action.Resource}";
         var text =
@@ -194,9 +196,9 @@ internal sealed class CausalWalk(RecordedRun run)
     /// </summary>
     private void AddQuorumConflictClues(long eventNumber, NodeId node, QuorumDecided decided)
     {
-        if (run.FindLastKeyEvent(eventNumber - 1, keyEvent => keyEvent.Node == node && keyEvent.What is ViewChanged)
-            is { } before)
-            _clues.Add(Clue.FromKeyEvent(before, ClueWeights.Action));
+        var before =
+            run.FindLastKeyEvent(eventNumber - 1, keyEvent => keyEvent.Node == node && keyEvent.What is ViewChanged);
+        if (before is not null) _clues.Add(Clue.FromKeyEvent(before, ClueWeights.Action));
         if (!decided.Quorate) return;
         foreach (var rival in ConflictFinder.FindOtherQuorateNodes(run, eventNumber, node, decided))
             AddClueAndEnqueueCause(rival);
@@ -215,7 +217,8 @@ internal sealed class CausalWalk(RecordedRun run)
     private void EnqueueKnownOffCause(long eventNumber, NodeId node)
     {
         var since = 0L;
-        // The steps come newest first, so this ends at the oldest report since the set of off nodes was last empty.
+        // Go back through the node's steps, newest first, until its set of known-off nodes was empty. The last change
+        // seen before that point is the one at which the node began to count other nodes as off.
         foreach (var step in run.StepsUpTo(eventNumber, node))
         {
             if (step.Happened is not FencingChanged changed) continue;
@@ -232,9 +235,7 @@ internal sealed class CausalWalk(RecordedRun run)
     /// </summary>
     private void AddKnownOffClue(RecordedEvent recorded, RecordedStep step, FencingChanged changed)
     {
-        var before = run.StepsUpTo(step.Number - 1, step.Node)
-            .Where(earlier => earlier.Component == step.Component)
-            .Select(earlier => earlier.Happened).OfType<FencingChanged>().FirstOrDefault();
+        var before = FindPreviousEvent<FencingChanged>(step);
         var newlyOff = changed.KnownOff - (before?.KnownOff ?? NodeSet.Empty);
         if (newlyOff.IsEmpty) return;
         var alive = NodeSet.Empty;
@@ -253,9 +254,7 @@ internal sealed class CausalWalk(RecordedRun run)
     /// </summary>
     private bool AddLostContactClue(RecordedEvent recorded, RecordedStep step, ConnectivityChanged changed)
     {
-        var before = run.StepsUpTo(step.Number - 1, step.Node)
-            .Where(earlier => earlier.Component == step.Component)
-            .Select(earlier => earlier.Happened).OfType<ConnectivityChanged>().FirstOrDefault();
+        var before = FindPreviousEvent<ConnectivityChanged>(step);
         if (before is null) return false;
         var lost = before.Connectivity.Reachable - changed.Connectivity.Reachable;
         if (lost.IsEmpty) return false;
@@ -266,6 +265,13 @@ internal sealed class CausalWalk(RecordedRun run)
                 _eventsToExplain.Enqueue(cause);
         return recorded.Content is BeatDue or SilenceDue;
     }
+
+    /// <summary>Returns the last earlier event of this type that the step's component handled, or null.</summary>
+    private T? FindPreviousEvent<T>(RecordedStep step)
+        where T : class =>
+        run.StepsUpTo(step.Number - 1, step.Node)
+            .Where(earlier => earlier.Component == step.Component)
+            .Select(earlier => earlier.Happened).OfType<T>().FirstOrDefault();
 
     /// <summary>Adds a clue for the message or timer that triggered the event, unless it is routine traffic.</summary>
     private void AddInputClue(RecordedEvent recorded)

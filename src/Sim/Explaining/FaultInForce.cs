@@ -13,6 +13,10 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     /// </summary>
     private const int MaxFaults = 10;
 
+    /// <summary>
+    /// Returns the faults that were active at the event, oldest first. <paramref name="isCause"/> says whether the
+    /// event with a given number is among the causes of the failure.
+    /// </summary>
     internal static IReadOnlyList<FaultInForce> FindActive(RecordedRun run, long eventNumber, Predicate<long> isCause)
     {
         var now = eventNumber == 0 ? 0 : run.Recording.Events[(int)eventNumber - 1].Time;
@@ -32,7 +36,8 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
         while (faults.Count > MaxFaults)
         {
             var oldestNonCause = faults.FindIndex(fault => !fault.IsCause);
-            faults.RemoveAt(Math.Max(0, oldestNonCause));
+            var indexToDrop = oldestNonCause >= 0 ? oldestNonCause : 0;
+            faults.RemoveAt(indexToDrop);
         }
 
         return faults;
@@ -49,7 +54,8 @@ public sealed record FaultInForce(int Step, int Line, TimeSpan Since, long Event
     }
 
     /// <summary>
-    /// Whether a fault on a machine had no effect. The world reports no key event if the machine was already down.
+    /// Whether a fault on a machine had no effect, because the machine was already down. The simulator then writes no
+    /// entry (key event) to the run's timeline.
     /// </summary>
     private static bool HadNoEffect(RecordedRun run, RecordedDeed action) =>
         action.Verb.Kind.Family == VerbFamily.Machines && !run.KeyEventsIn(action.Number).Any();

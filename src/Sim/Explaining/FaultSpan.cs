@@ -14,15 +14,19 @@ public static class FaultSpan
     public static bool IsFault(Verb verb) => verb.Kind.Role == VerbRole.Fault;
 
     /// <summary>
-    /// Returns the virtual time in ticks at which the action's effect ended, or null if it outlasted the run. An action
-    /// that is instantaneous, or only waits for the next call of an agent or power switch, ends when it begins. An
-    /// effect that does not end by itself ends with the next step that undoes it, and a node's outage ends when the
-    /// node boots.
+    /// Returns the virtual time in ticks at which the effect of a scenario's action ended, or null if the effect
+    /// outlasted the run.
     /// </summary>
     public static long? EndOf(RecordedDeed deed, RunResult run)
     {
+        // Until is the time at which the action's step finished, and is negative if the step never did.
         if (deed.Until < 0) return null;
-        if (deed.Until > deed.From) return deed.Until;
+        var hadDuration = deed.Until > deed.From;
+        if (hadDuration) return deed.Until;
+
+        // The step finished at once, but its effect may last: an outage until the node boots, and a fault such as a cut
+        // link until a later step undoes it. Any other action ends when it begins, even one that only takes effect at
+        // the next call of an agent or a power switch.
         return deed.Verb.Lasts switch
         {
             Lasting.UntilBoot => FindLastBootTime(deed, run),
@@ -33,8 +37,9 @@ public static class FaultSpan
     }
 
     /// <summary>
-    /// Returns when the last of the nodes that the action took down started again; null if one never did. Only the key
-    /// events show which nodes were chosen. If they name none, no node was up.
+    /// Returns when the last of the nodes that the action took down started again; null if one of them never did.
+    /// The action does not say which nodes it hit, so they are read from the timeline entries (key events) with the
+    /// action's event number. If there are none, no node was up, and the action's own time is returned.
     /// </summary>
     private static long? FindLastBootTime(RecordedDeed action, RunResult run)
     {

@@ -6,6 +6,10 @@ namespace Ocf.Sim;
 /// <summary>
 /// Answers queries about a recorded run, such as which key events an event reported, or what a node did before it.
 /// </summary>
+/// <remarks>
+/// Events are numbered from 1. An event consists of steps, each of which is one component handling one input. A key
+/// event is an entry of the run's timeline (<c>Run.Story</c>), such as a new view or a power cut.
+/// </remarks>
 internal sealed class RecordedRun(Scenario scenario, RunResult run)
 {
     public Scenario Scenario { get; } = scenario;
@@ -22,7 +26,11 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
     public RecordedEvent EventAt(long eventNumber) => Recording.Events[(int)eventNumber - 1];
 
     /// <summary>Returns the number of the last event at or before that time.</summary>
-    public long FindLastEventNumber(TimeSpan time) => FindFirstIndex(Recording.Events, each => each.Time > time.Ticks);
+    public long FindLastEventNumber(TimeSpan time)
+    {
+        // Numbers count from 1, so the index of the first later event is the number of the event before it.
+        return FindFirstIndex(Recording.Events, each => each.Time > time.Ticks);
+    }
 
     public IEnumerable<RecordedStep> StepsIn(long eventNumber)
     {
@@ -61,10 +69,12 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
         return null;
     }
 
-    public bool HasPower(NodeId node, long eventNumber) =>
-        FindLastKeyEvent(
-            eventNumber, keyEvent => keyEvent.Node == node && keyEvent.What is PowerChanged)?.What
-                is PowerChanged { IsOn: true };
+    public bool HasPower(NodeId node, long eventNumber)
+    {
+        var lastPowerChange =
+            FindLastKeyEvent(eventNumber, keyEvent => keyEvent.Node == node && keyEvent.What is PowerChanged);
+        return lastPowerChange?.What is PowerChanged { IsOn: true };
+    }
 
     /// <summary>Returns the newest action of the scenario up to that event whose verb matches, or null.</summary>
     public RecordedDeed? FindLastAction(long eventNumber, Predicate<Verb> matches) =>

@@ -14,26 +14,33 @@ internal static class Silence
     /// <summary>Returns the number of the event that caused the silence, or null if none is found.</summary>
     public static long? FindCause(RecordedRun run, long eventNumber, NodeId receiver, NodeId silentPeer)
     {
+        // First suspect: the peer is off, stopped or frozen. A key event is an entry of the run's timeline.
         var lastPeerChange = run.FindLastKeyEvent(
             eventNumber,
             keyEvent => keyEvent.Node == silentPeer && keyEvent.What is PowerChanged or DaemonChanged or DaemonFrozen);
         if (lastPeerChange?.What is PowerChanged { IsOn: false } or DaemonChanged { IsRunning: false }
             or DaemonFrozen { IsFrozen: true })
             return lastPeerChange.Number;
-        // The peer runs, so look at the network. A cut made after the last lost packet is blamed only if no cut came
-        // before that packet.
+
+        // Second suspect: the network.
         var packets = FindLostPackets(run, eventNumber, receiver, silentPeer);
         if (packets.Any(packet => packet.WasCut))
-            return (run.FindLastAction(packets[^1].Number, IsLinkCut)
-                ?? run.FindLastAction(eventNumber, IsLinkCut))?.Number;
+        {
+            // Prefer the last cut before the last lost packet. Blame a later cut only if there is no earlier one.
+            var cut = run.FindLastAction(packets[^1].Number, IsLinkCut) ?? run.FindLastAction(eventNumber, IsLinkCut);
+            return cut?.Number;
+        }
+
         if (packets.Count > 0 && run.FindLastAction(eventNumber, IsLinkDegradation) is { } linkFault)
             return linkFault.Number;
-        // The network is not to blame. So the peer or the receiver was away for a while, and has since restarted or
-        // thawed, or its clock or disk has changed (PartChanged).
-        return run.FindLastKeyEvent(
+
+        // Last suspect: the peer or the receiver was away for a while and has since restarted or thawed, or its clock
+        // or disk has changed (PartChanged).
+        var lastInterruption = run.FindLastKeyEvent(
             eventNumber,
             keyEvent => (keyEvent.Node == silentPeer || keyEvent.Node == receiver) && keyEvent.What
-                is DaemonChanged { IsRunning: true } or DaemonFrozen { IsFrozen: false } or PartChanged)?.Number;
+                is DaemonChanged { IsRunning: true } or DaemonFrozen { IsFrozen: false } or PartChanged);
+        return lastInterruption?.Number;
     }
 
     private static bool IsLinkCut(Verb verb) => IsNetworkFault(verb) && verb.RequiredOperations.Contains(Act.CutLinks);

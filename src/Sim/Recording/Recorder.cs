@@ -31,18 +31,19 @@ internal sealed class Recorder(World world) : IRecorder
     public void Record(in ScheduledEvent occurrence, long cause)
     {
         if (IsFull) return;
-        // The number of an occurrence is the sender for a message, and the receiving component for a timer or a reply.
-        // The code -1 marks an event that belongs to no node.
-        var code = occurrence.Part is SimNode ? occurrence.Code : -1;
-        var isAddressed = code is NodeInput.Timer or NodeInput.Reply;
+        // For an input of a node, Code is the kind of input, and the meaning of Number depends on it: the sender of a
+        // message, or the component that receives a timer or a reply. Below, -1 stands for "none".
+        var inputKind = occurrence.Part is SimNode ? occurrence.Code : -1;
+        NodeId? sender = inputKind == NodeInput.Message ? new NodeId((byte)occurrence.Number) : null;
+        var receivingComponent = inputKind is NodeInput.Timer or NodeInput.Reply ? (int)occurrence.Number : -1;
         _events.Add(new RecordedEvent(
             _simulation.EventCount,
             _simulation.Now,
             cause,
             KindOf(occurrence),
             (occurrence.Part as SimNode)?.Id,
-            code == NodeInput.Message ? new NodeId((byte)occurrence.Number) : null,
-            isAddressed ? (int)occurrence.Number : -1,
+            sender,
+            receivingComponent,
             occurrence.Content as Event));
     }
 

@@ -12,9 +12,13 @@ public sealed class TimeMachine
     private readonly Scenario _scenario;
     private readonly ulong _seed;
     private readonly RunOptions _options;
+
+    // In the order of the run: after each of these events, the random choices come from the new seed.
     private readonly List<(long Event, ulong Seed)> _forks = [];
     private ForkedChoices _choices;
     private ScenarioRun _run;
+
+    // How many of the forks the current run has already switched to.
     private int _forksPassed;
 
     /// <param name="options">As for <see cref="ScenarioRunner"/>; the run is always recorded.</param>

@@ -8,6 +8,9 @@ namespace Ocf.Sim;
 /// Parses trace files. For any input it returns a trace, or throws a <see cref="TraceFault"/> that says what is wrong,
 /// where, and what to do about it.
 /// </summary>
+/// <remarks>
+/// A trace file has text lines of the form <c>keyword value</c>, then an empty line, and then Brotli-compressed content.
+/// </remarks>
 public sealed class TraceReader
 {
     private const string RetryAdvice = "copy it once more, or record the run again";
@@ -33,7 +36,7 @@ public sealed class TraceReader
         var program = ReadHeaderLine(TraceHeader.Program);
         if (format != $"{TraceHeader.FormatVersion}")
             throw new TraceFault(
-                $"1:{TraceHeader.Magic.Length + 2}",
+                $"1:{TraceHeader.Magic.Length + 2}", // Line 1, at the column after the keyword and its space.
                 $"this trace is in format {format}, and this program reads format {TraceHeader.FormatVersion}: "
                 + $"take the program "
                 + $"that wrote it ({program}), or record the run again");
@@ -41,7 +44,8 @@ public sealed class TraceReader
         var seed = ParseNumber(ReadHeaderLine(TraceHeader.Seed), NumberStyles.None);
         var search = ReadHeaderLine(TraceHeader.Search);
         var slotText = ReadHeaderLine(TraceHeader.Slot);
-        // The slot is given in ticks. Force it into the range of positive durations.
+        // The slot is the time step within which a search reordered inputs, in ticks. The mask and the minimum keep it
+        // positive, whatever the file says.
         TimeSpan? slot = slotText == TraceHeader.None
             ? null
             : new TimeSpan(Math.Max(1, (long)(ParseNumber(slotText, NumberStyles.None) & long.MaxValue)));
@@ -62,6 +66,7 @@ public sealed class TraceReader
         var packedSize = (long)Math.Min(ParseNumber(sizes[0], NumberStyles.None), long.MaxValue);
         var size = ParseNumber(sizes[1], NumberStyles.None);
         if (size > TraceHeader.MaxContentBytes) throw CreateDamageFault($"{size} bytes are more than any trace has");
+        // The digest covers the header lines before the digest's own line, and the compressed content.
         var header = _bytes.AsSpan(0, _position);
         var digest = ParseNumber(ReadHeaderLine(TraceHeader.Digest), NumberStyles.AllowHexSpecifier);
         var digestLine = _lineNumber;
@@ -85,6 +90,7 @@ public sealed class TraceReader
         return Unpack(packed.ToArray(), (int)size);
     }
 
+    /// <summary>Decompresses the content, and verifies that it has the size that the header declares.</summary>
     private byte[] Unpack(byte[] packed, int size)
     {
         try
@@ -92,6 +98,7 @@ public sealed class TraceReader
             using var brotli = new BrotliStream(new MemoryStream(packed), CompressionMode.Decompress);
             using var content = new MemoryStream();
             var buffer = new byte[1 << 16];
+            // Stop once the declared size is exceeded, so that a damaged file cannot fill the memory.
             while (content.Length <= size && brotli.Read(buffer) is > 0 and var read) content.Write(buffer, 0, read);
             if (content.Length == size) return content.ToArray();
         }
@@ -104,12 +111,16 @@ public sealed class TraceReader
             $"byte {_position}", $"what is packed here cannot be unpacked: it is damaged; {RetryAdvice}");
     }
 
-    /// <summary>Reads the next line, which must begin with this word, and returns the rest of it.</summary>
+    /// <summary>
+    /// Reads the next line, which must begin with the keyword, and returns the rest of the line. An empty keyword
+    /// matches any line.
+    /// </summary>
     private string ReadHeaderLine(string keyword)
     {
         _lineNumber++;
-        var rest = _bytes.AsSpan(_position,
-            Math.Min(_bytes.Length, TraceHeader.MaxHeaderBytes) - Math.Min(_position, TraceHeader.MaxHeaderBytes));
+        // Look for the end of the line only within the first MaxHeaderBytes of the file.
+        var headerEnd = Math.Min(_bytes.Length, TraceHeader.MaxHeaderBytes);
+        var rest = _bytes.AsSpan(_position, headerEnd - Math.Min(_position, TraceHeader.MaxHeaderBytes));
         var end = rest.IndexOf((byte)'\n');
         var line = Encoding.UTF8.GetString(rest[..Math.Max(0, end)]);
         var prefix = keyword == "" ? "" : $"{keyword} ";

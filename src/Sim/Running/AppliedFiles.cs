@@ -38,12 +38,14 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
         var revision = (int)next.Agreed.Number;
         if (revision < world.Files.Count && world.Files[revision].Agreed == next.Agreed) return;
         ExpectImpliedActions(edited, change);
-        // Forget the confirmed commands about nodes and groups that are deleted. The previous file is checked again,
-        // because a command may have been confirmed after that file's change began but before the coordinator applied
-        // it.
+
+        // Forget the confirmed operator commands about nodes and groups that a file lacks. Do so for the previous file
+        // again, because a command may have been confirmed late: after the change to that file began, but before the
+        // coordinator applied it.
         world.Operators.ConfirmedCommands.ForgetDeleted(world.Files[^1]);
         world.Operators.ConfirmedCommands.ForgetDeleted(next);
-        // The list is indexed by revision. The first node may skip revisions, whose places this file then fills.
+
+        // Both lists are indexed by revision. If the node has skipped revisions, this file fills their entries too.
         while (world.Files.Count <= revision)
         {
             world.Files.Add(next);
@@ -54,8 +56,9 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
         world.EditedConfigurations[revision] = edited;
         var isNewestRevision = revision >= world.Files.Count - 1;
         if (!isNewestRevision) return;
-        // The ground truth keeps the scenario's group indexes, so it cannot delete a group. A removed group counts as
-        // disabled instead, and one that is back counts as enabled if the file wants it started.
+
+        // The test oracle (the ground truth) identifies groups by their index in the scenario, so it cannot delete one.
+        // Record a removed group as disabled instead. Record a group that is back as enabled, if the file starts it.
         if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed
             && edited.Groups[restoredGroup].Started)
             intents.RecordCommand(OperatorAction.Enable, node: default, restoredGroup, racesEarlierCommand: false);
@@ -84,11 +87,12 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
             recorder.Record(OperatorAction.Enable, node: default, restoredGroup);
         if (change.Alias != _lastChange.Alias)
         {
-            // An alias gives a group other ids. Introducing the new alias and dropping the old one both change ids.
+            // An alias renames or replaces a group. Both the group that gets the new alias and the group that loses the
+            // old alias are affected. OfType skips an alias that is null.
             foreach (var (kind, group) in new[] { change.Alias, _lastChange.Alias }.OfType<(AliasKind, int)>())
             {
-                // A replacement changes the agent. A rename matters only to a resource without parameters, because its
-                // agent identifies the running copy by the id.
+                // A replacement changes the agent, and always restarts the group. A rename restarts only a resource
+                // without parameters, because the agent then has only the id by which to recognize the resource.
                 var causesRestart = kind == AliasKind.Replace
                     || (kind == AliasKind.Rename
                         && edited.Groups[group].Members.Any(each => each.Parameters.Count == 0));

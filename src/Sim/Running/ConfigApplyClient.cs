@@ -7,9 +7,10 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates an operator who sends a forced <see cref="ChangeConfiguration"/> to the nodes in turn until one decides.
-/// First the operator follows the manual: a node to be removed is told to leave, and a node to be added starts with the
-/// new file. MODEL: one request is sent at a time, and only the newest waiting file is sent.
+/// Simulates an operator who runs <c>ocf config apply</c>. The operator sends <see cref="ChangeConfiguration"/>, usually
+/// forced, to the nodes in turn until one of them commits or refuses it. First the operator follows the manual: a node
+/// to be removed is told to leave, and a node to be added starts with the new file.
+/// MODEL: one request is sent at a time, and only the newest waiting file is sent.
 /// </summary>
 /// <remarks>
 /// A file goes through these steps. It waits until a node is ready, which includes that the nodes to be removed are
@@ -50,6 +51,7 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
             world.Report(node: null, CommandTimelineEntries.FileReplaced);
         var file = world.FileRegistry.Add(RebaseOnNewestFile(edited, change));
         _recoveryCount = world.Exemptions.Quorums.RecoveryCount;
+        // The change removes no group, but leaves out nodes or changes fence devices.
         var changesNodesOrDevices =
             change is { Removed: null } and ({ Absent.IsEmpty: false } or { Devices.Count: > 0 });
         if (changesNodesOrDevices && world.Nodes.All(node => node.StepCount == 0))
@@ -79,6 +81,7 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     {
         _isSending = _pendingFile is not null;
         if (_pendingFile is not { } file) return;
+        // While the file waited, commands or a recovery may have changed the newest file. Bring it up to date.
         var recipe = RebaseOnNewestFile(file.Recipe.Edited, file.Recipe.Change);
         if (recipe != file.Recipe) file = world.FileRegistry.Add(recipe);
         if (_recoveryCount != world.Exemptions.Quorums.RecoveryCount) file = AdaptToRecovery(file);
@@ -150,10 +153,10 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     }
 
     /// <summary>
-    /// Whether the operator forces the change. It is not forced if it changes a watchdog, or renames or regroups
-    /// resources so that one id inherits the commands of another. Nor is it forced if it deletes or redefines a
-    /// resource during an upgrade: at the old protocol level the cluster rightly refuses that, because it could not
-    /// stop the resource by its previous definition.
+    /// Whether the operator forces the change. The operator does not force it in three cases. First, the file changes
+    /// a watchdog. Second, it renames or regroups resources, so that one id inherits the commands of another. Third, it
+    /// deletes or redefines a resource while the cluster runs at an old protocol level. At that level the cluster
+    /// forgets a resource's previous definition, could not stop the resource, and so rightly refuses the change.
     /// </summary>
     private bool MayForce(SimFile file, SimNode node)
     {
@@ -174,10 +177,13 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     /// Whether the change leaves each node's watchdog settings (its "terms", such as the timeout) unchanged. If not,
     /// the operator heeds the warning that the change could reset a node, or wrongly assume that a node was reset.
     /// </summary>
-    private bool KeepsWatchdogs(ClusterConfiguration next) => (world.Files[^1].AllNodes & next.AllNodes)
-        .Where(node => WatchdogTerms.FromDevice(world.Files[^1].FindWatchdog(node)) != WatchdogTerms.FromDevice(
-            next.FindWatchdog(node)))
-        .IsEmpty;
+    private bool KeepsWatchdogs(ClusterConfiguration next)
+    {
+        var current = world.Files[^1];
+        var nodesWithChangedWatchdog = (current.AllNodes & next.AllNodes).Where(node =>
+            WatchdogTerms.FromDevice(current.FindWatchdog(node)) != WatchdogTerms.FromDevice(next.FindWatchdog(node)));
+        return nodesWithChangedWatchdog.IsEmpty;
+    }
 
     private void SendRequest(SimNode node, ClientRequest request, Action<ClientAnswer?> onAnswer)
     {
@@ -197,12 +203,14 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     }
 
     /// <summary>
-    /// Rebases an edit on the newest file, so that it keeps the keys and nodes that commands have changed.
+    /// Returns the recipe (the inputs from which a file is built) of the newest applied file, with the given edits and
+    /// change in place of its own. So the result keeps the keys and nodes that commands have changed meanwhile.
     /// </summary>
     private FileRecipe RebaseOnNewestFile(ClusterConfiguration edited, ClusterChange change)
     {
         var last = world.FileRegistry.RecipeOf(world.Files[^1]);
-        // The nodes that commands have added belong to the change that lacked them, so a new change starts with none.
+        // Added holds the nodes that the last change left out and a command has added since. A different change says
+        // anew which nodes are left out, so it starts with none.
         var added = ReferenceEquals(change, last.Change) ? last.Added : NodeSet.Empty;
         return last with { Edited = edited, Change = change, Added = added };
     }
@@ -221,9 +229,9 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     }
 
     /// <summary>
-    /// Repeats the leave command later if needed, because a node that has rejoined blocks its own removal. The other
-    /// nodes then stay on a file that still lists it, and report why they lag. This check repeats until no such node is
-    /// left, or another file has been sent.
+    /// Checks after a delay whether the nodes to be removed must be told to leave again. A node that has rejoined blocks
+    /// its own removal: the other nodes stay on a file that still lists it, and report a reason for lagging. The check
+    /// repeats until no other node has such an outdated file, or another file has been sent.
     /// </summary>
     private void RepeatLeave(NodeSet nodes, SimFile file) => script.After(RepeatLeaveDelay, () =>
     {

@@ -6,9 +6,10 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates one <c>ocf database</c> command. Like the command line, it changes the version once an upgrade is checked,
-/// and undoes an upgrade that has failed. MODEL: if the operator's node is lost, the command is repeated at another
-/// node, for two minutes.
+/// Simulates one <c>ocf database</c> command, which runs a procedure such as a restart, restore or major upgrade. Like
+/// the real command line, it sets the resource's version parameter once the upgrade has passed its check, and undoes an
+/// upgrade that has failed. MODEL: if the operator's node is lost, the command is repeated at another node, for two
+/// minutes.
 /// </summary>
 internal sealed class DatabaseOperator(
     World world, ActionScheduler script, IClusterEditor editor, int resource, SimReplication replication)
@@ -25,13 +26,14 @@ internal sealed class DatabaseOperator(
     public void GiveCommand(DatabaseGoal? goal)
     {
         var date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond;
-        // A restore without a target time gets the current time, and the simulator notes which writes it is to keep.
+        // A restore without a target time (0) restores to now. The simulator notes which writes it must keep.
         if (goal is { Task: DatabaseTask.Restore, Time: 0 })
         {
             replication.Writes.RecordRestoreTarget(date);
             goal = goal with { Time = date };
         }
 
+        // The Place of an upgrade identifies the version to upgrade to.
         if (goal?.Task == DatabaseTask.Upgrade) goal = goal with { Place = new(SimReplication.FirstVersion + 1) };
         replication.Writes.IsUpgradeUndoRequested |= goal?.Task == DatabaseTask.Undo;
         world.Operators.HasSentAny = true;
@@ -41,6 +43,7 @@ internal sealed class DatabaseOperator(
     /// <summary>Sends the order, and repeats it until the cluster either objects or accepts it.</summary>
     private void Send(DatabaseOrder order) => SendRequest(new OrderDatabase(order), answer =>
     {
+        // Previewed is the answer of the check that precedes the order. StateChanged says that the order was stored.
         if (answer is Previewed { Objection: not "" and var objection })
             world.Report(node: null,
                 CommandTimelineEntries.NoEffect($"database {order.Goal?.Word ?? "cancel"} {_resourceId}", objection));
@@ -51,9 +54,9 @@ internal sealed class DatabaseOperator(
     });
 
     /// <summary>
-    /// Polls the database's record until the procedure needs no more help. Meanwhile it sets the version parameter when
-    /// that is due, and orders an undo after a failure. A null task means a cancellation. A restart or a restore needs
-    /// no help.
+    /// Polls the database's record until the procedure needs nothing more from the operator. Meanwhile sets the version
+    /// parameter when the procedure requires that, and orders an undo after a failure. A null <paramref name="task"/>
+    /// means that the operator has cancelled the procedure. A restart or a restore needs no supervision.
     /// </summary>
     private void SuperviseProcedure(DatabaseTask? task, bool isVersionSet)
     {
@@ -66,11 +69,15 @@ internal sealed class DatabaseOperator(
             {
                 var databaseRecord = DatabaseKeys.Parse<DatabaseRecord>(
                     response.Entries.Select(each => each.Value).FirstOrDefault());
-                // Former.Successor is where the upgraded database ran when an undo began. If the cancellation has left
-                // no procedure open, set the version back to that one. Parameters[0] is "version=N".
-                if (task is null
+                // If the operator has cancelled an undo, the database stays on the upgraded version, which the record
+                // keeps in Former.Successor. Once no procedure is open, set the version parameter back to that version.
+                // Here and below, Parameters[0] is "version=N".
+                var isCancellation = task is null;
+                if (isCancellation
                     && databaseRecord is { Former.Successor: { } upgraded, Procedure: not { IsOpen: true } })
                     editor.AddEdit($"resource update {_resourceId} {upgraded.Parameters[0]}");
+
+                // Stop polling if the record holds no procedure, or a different one than the operator ordered.
                 if (databaseRecord?.Procedure is not { } procedure || procedure.Goal.Task != task) return;
                 // The editor returns null if it accepts the edit.
                 if (!isVersionSet && procedure.Goal.GetRequiredParameters(procedure.Stage) is { } place)

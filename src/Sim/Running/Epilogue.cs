@@ -3,13 +3,15 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// The phase of a run after the scenario's last step. First every node is queried for all conditions, which the
-/// invariant L10 checks. Then, if the liveness invariant L1 granted an exemption because the cluster waits for an
-/// operator, a simulated operator applies the remedies that the status advises. Claims and meters end before this
-/// phase, so they see the cluster as the scenario left it.
+/// The phase of a run after the scenario's last step. It has two parts. First, every node is asked for its conditions
+/// (the problems that its status reports), so that the invariant L10 can check that they are true. Second, if the
+/// invariant L1 (the cluster converges) granted an exemption because the cluster waits for an operator, a simulated
+/// operator applies the remedies that the status advises. Claims and measurements end before this phase, so they see
+/// the cluster as the scenario left it.
 /// </summary>
 /// <param name="isAtRest">
-/// False if a busy run has reached its time limit, when reports lag behind the actual state.
+/// False if the run reached its time limit while the cluster was still busy. The nodes are then not asked for their
+/// conditions, because their reports lag behind the actual state.
 /// </param>
 internal sealed class Epilogue(
     World world, WorldFacts facts, PromiseJudge invariants, SimAdministrator? administrator, bool isAtRest)
@@ -40,12 +42,13 @@ internal sealed class Epilogue(
         if (IsPolling) return false;
         if (_lastRemedyTime is null)
         {
-            // Wait first: an exemption may apply at once, and the cluster's own attempts would then go unchecked.
+            // The operator has not stepped in yet. An exemption may apply at once, so wait first. Otherwise the
+            // cluster's own attempts to recover would go unchecked.
             _startTime ??= now;
             if (now - _startTime.Value < OperatorInterval && invariants.IsConvergenceExcused()) return false;
             // Without a running node there is no status to follow.
             if (administrator is null || !world.Nodes.Any(node => node.HasManager)) return true;
-            // From here on L1 grants no exemption for a wait that an operator can end.
+            // From here on an operator is present, so L1 no longer exempts a wait that an operator can end.
             world.Exemptions.InvariantServedByOperator = ResourcesTestbed.Converges.Id;
             if (!invariants.IsConvergenceUnsatisfied()) return true;
             _lastRemedyTime = now;
@@ -63,6 +66,8 @@ internal sealed class Epilogue(
             }
         }
 
+        // End when the invariants have their verdicts and the cluster is calm. A cluster that never calms down gets
+        // until one interval after the next status check.
         return invariants.IsComplete(now - _lastRemedyTime.Value)
             && (isCalm || now >= _nextStatusCheck + OperatorInterval);
     }

@@ -10,8 +10,9 @@ namespace Ocf.Sim;
 internal sealed class ManualActions(World world, WorldFacts facts)
 {
     /// <summary>
-    /// Performs the action on the node, directly in the ground truth. A move stops the resource where it runs, and
-    /// starts it on <paramref name="node"/>. <paramref name="resource"/> is an index in the scenario's cluster.
+    /// Performs the action on the node, directly in the test oracle (<c>world.Truth</c>). A move stops the resource
+    /// where it runs, and starts it on <paramref name="node"/>. <paramref name="resource"/> is an index in the
+    /// scenario's cluster.
     /// </summary>
     public void Perform(NodeId node, int resource, ManualAction action)
     {
@@ -53,7 +54,8 @@ internal sealed class ManualActions(World world, WorldFacts facts)
 
         var startedOn = state.PresentOn - before;
         var stoppedOn = before - state.PresentOn;
-        // StartedExternallyOn is only about resources that the cluster manages, and a move needs an unmanaged one.
+        // Tell the checkers which changes the cluster did not make. StartedExternallyOn applies only to resources that
+        // the cluster manages, so it is not set for a move, which is only done to an unmanaged resource.
         if (action != ManualAction.Move) state.StartedExternallyOn |= startedOn;
         state.UnnoticedChangeOn |= startedOn | stoppedOn;
         truth.Resource(resource).IsDisturbed = true;
@@ -61,6 +63,7 @@ internal sealed class ManualActions(World world, WorldFacts facts)
         truth.OnFaultChanged();
     }
 
+    /// <summary>A resource can be moved by hand if it is on exactly one node, and is unmanaged.</summary>
     private bool CanMove(int resource, NodeSet sources) =>
         sources.Count == 1 && IsUnmanagedEverywhere(resource, sources.Lowest);
 

@@ -6,9 +6,10 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates operators who send <see cref="RunProcedure"/> as the command line does, never forced. Each asks the
-/// members in turn until one decides. A procedure adds a node, removes one, or rotates the cluster's key. The invariant
-/// L3 checks the answers against the files and keys on the machines.
+/// Simulates operators who run a procedure, which adds a node, removes a node, or rotates the cluster's key. Like the
+/// command line, each sends an unforced <see cref="RunProcedure"/> to the members in turn until one of them decides.
+/// This class also compares the answers with the files and keys on the machines, and reports each wrong answer, which
+/// breaks the invariant L3.
 /// </summary>
 internal sealed class ProcedureClients(World world, ActionScheduler script)
 {
@@ -25,7 +26,8 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
     private int _requestCount;
 
     /// <summary>
-    /// What the newest cluster file is built from. Its keys are the current one, then any previous one.
+    /// The inputs from which the newest cluster file is built. <c>Keys[0]</c> is the current key. During a rotation the
+    /// previous key follows it.
     /// </summary>
     private FileRecipe NewestRecipe => world.FileRegistry.RecipeOf(world.Files[^1]);
 
@@ -97,7 +99,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
             return;
         }
 
-        // Only a rotation can find the client's own node among the ready ones. Otherwise ask the members in turn.
+        // For a rotation, prefer the client's own node if it is ready. Otherwise ask the members in turn.
         var member = Array.Find(ready, each => each.Id == client.Node);
         if (member is null)
         {
@@ -143,12 +145,14 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
         client.Call = null;
         if (client.Kind == ProcedureKind.RemoveNode)
         {
-            // After these two outcomes nothing was done. Unless an earlier request may have begun the removal, the
-            // checkers then stop expecting it.
-            if (outcome is not (ChangeOutcome.Refused or ChangeOutcome.Unavailable)) _possiblyRemoved += client.Node;
+            // A request that was refused or found the cluster unavailable has done nothing. Unless an earlier request
+            // may have begun the removal, the checkers then stop expecting the node to be removed.
+            var didNothing = outcome is ChangeOutcome.Refused or ChangeOutcome.Unavailable;
+            if (!didNothing) _possiblyRemoved += client.Node;
             if (!_possiblyRemoved.Contains(client.Node)) world.Operators.NodesToRemove -= client.Node;
         }
 
+        // Acceptable is the answer to the dry run of an addition.
         if (outcome == ChangeOutcome.Acceptable)
         {
             JoinNewMachine(client);
@@ -184,15 +188,16 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
     private void VerifyCompletion(NodeId node, ProcedureGoal goal, ChangeDecided decided)
     {
         var file = world.Files[(int)decided.Revision];
+        var shouldBeInFile = goal.Kind == ProcedureKind.AddNode;
         var isReallyDone = goal.Kind == ProcedureKind.RotateKey
             ? IsOldKeyRetired(file.AllNodes, goal, decided)
-            : file.AllNodes.Contains(node) == (goal.Kind == ProcedureKind.AddNode);
+            : file.AllNodes.Contains(node) == shouldBeInFile;
         if (!isReallyDone) world.ReportWrongAnswer($"'{goal.Command}' is confirmed, and is not done");
     }
 
     /// <summary>
     /// Whether none of the nodes uses the old key any more. A node may still have the key's file only if the answer
-    /// carries an objection.
+    /// warns the operator, which it does with an objection.
     /// </summary>
     private bool IsOldKeyRetired(NodeSet nodes, ProcedureGoal goal, ChangeDecided decided) =>
         nodes.Select(each => world.Nodes[each.Index].Keys).All(keys =>

@@ -9,10 +9,13 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Simulates a whole cluster at another site that competes for the arbitrated tickets. Its nodes have the same numbers
-/// as those of the scenario's own cluster, so it lives in a second world, <see cref="World"/>, beside the first or
-/// "home" world. The second world has its own event queue. To keep both on the same time, this class schedules a
-/// wake-up in the home world for each next event of the second. Its key events are reported to the home world, and so
-/// count in the run's hash.
+/// as the nodes of the scenario's own cluster, so it needs a simulated world of its own, <see cref="World"/>. The
+/// scenario's own world is called the home world, and this one the other world.
+/// <para>
+/// The other world has its own event queue. To keep both worlds on the same time, this class schedules a wake-up in the
+/// home world for each next event of the other world. The other world's timeline entries (key events) are reported to
+/// the home world, and so count in the run's hash.
+/// </para>
 /// </summary>
 internal sealed class RivalCluster : IWorldPart, IOtherCluster
 {
@@ -36,11 +39,11 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     // True during RunInWorld, so that a nested call only runs its action.
     private bool _isEntered;
 
-    // Whether this site's state concerned the checkers of the first world at the last check.
+    // Whether the home world's checkers had to watch this site at the last check. See ObserveChanges.
     private bool _wasRelevant;
 
     /// <summary>
-    /// Creates the second world. The actions performed in it are added to the run's log <paramref name="actions"/>.
+    /// Creates the other world. The actions performed in it are added to the run's log <paramref name="actions"/>.
     /// </summary>
     public RivalCluster(
         World home, ClusterParts parts, Func<ClusterConfiguration, NodeId, Stack> build, ActionLog actions)
@@ -126,7 +129,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     public IControllableRivalSite RivalFor(ArbitratedTicket ticket) => new Rival(this, ticket);
 
     /// <summary>
-    /// Processes the changes in the second world, and wakes the home world's checkers if they are concerned.
+    /// Processes the changes in the other world, and wakes the home world's checkers if they are concerned.
     /// </summary>
     private void ObserveChanges()
     {
@@ -136,12 +139,13 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
         World.Truth.ClearNewEvents();
         _script.RunReadyActions();
 
-        // The home world's checkers care only whether this site uses a ticket or has a slow clock. They run when that
-        // begins or ends, and for each change in between. The exception is a change that is only a raised event, such
-        // as a lease renewal: it would count as activity, and keep the run going until its limit.
+        // The home world's checkers care about this site only while it uses a ticket or has a slow clock. Wake them
+        // when that begins or ends, and for each change in between. Skip a change in which a component only raised an
+        // event, such as a lease renewal: it would count as activity, and keep the run going until its limit.
         var isRelevant = World.Sites?.IsAnyClockSlow == true
             || World.Configuration.ArbitratedTickets.Any(each => UsesTicket(each.Id));
-        if (isRelevant != _wasRelevant || (isRelevant && !isOnlyRaised)) _home.Truth.ChangedAspects |= Aspect.Resources;
+        var shouldWakeCheckers = isRelevant != _wasRelevant || (isRelevant && !isOnlyRaised);
+        if (shouldWakeCheckers) _home.Truth.ChangedAspects |= Aspect.Resources;
         _wasRelevant = isRelevant;
     }
 

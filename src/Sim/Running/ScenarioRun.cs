@@ -11,11 +11,16 @@ namespace Ocf.Sim;
 /// cluster has settled.
 /// </summary>
 /// <remarks>
-/// Three observers see each change: the claims of the scenario, the invariants, and the meters, which measure times
-/// such as the downtime. A liveness failure is a claim or invariant that waited in vain for something. At each one the
-/// run records a <see cref="Standstill"/>, a snapshot of what every node says it is waiting for. A run that has passed
-/// may continue with an <see cref="Epilogue"/>, in which the nodes' answers are checked and a simulated operator steps
-/// in. Times of type <c>long</c> are ticks of simulated time.
+/// <para>
+/// Three judges see each change: the claims of the scenario, the invariants, and the meters, which measure times such
+/// as the downtime. A caller may set <c>RunOptions.Observer</c>, a callback that replaces the meters.
+/// </para>
+/// <para>
+/// A liveness failure is a claim or invariant that waited in vain for something. At each such failure the run records a
+/// <see cref="Standstill"/>, a snapshot of what every node says it is waiting for. A run that has passed may continue
+/// with an <see cref="Epilogue"/>, in which the nodes' answers are checked and a simulated operator steps in.
+/// </para>
+/// <para>Times of type <c>long</c> are ticks of simulated time.</para>
 /// </remarks>
 internal sealed class ScenarioRun
 {
@@ -160,7 +165,7 @@ internal sealed class ScenarioRun
 
         var now = new TimeSpan(_world.Simulation.Now);
         if (now >= _limit && _steps.BlockingStep is { } step) _invariants.RecordUnfinishedStep(step);
-        // A run is cut short if it has reached its time limit after the last fault.
+        // Cut short: the scenario had nothing left to do, but the time limit came before the cluster had settled.
         var isCutShort = now >= _limit && !_steps.HasActiveSteps && _workloads.AreOver && _commands.IsFinished;
         var invariants = _invariants.Results(isCutShort);
         var scenarioResults = _scenarioResults ?? FinishClaimsAndMeters(now);
@@ -190,10 +195,8 @@ internal sealed class ScenarioRun
     }
 
     /// <summary>
-    /// Whether a claim counts for this run. Only a claim about the clients' history in a generated cluster can be
-    /// dropped, in two cases. The replicated state that held the clients' registers was lost through faults that no
-    /// cluster can survive. Or no operation succeeded: a generated cluster may rightly never serve its clients, who
-    /// then have no history to check.
+    /// Whether a claim counts for this run. Every claim counts, except that a claim about the clients' history is
+    /// dropped in two cases if the cluster was generated from the seed.
     /// </summary>
     private bool IsClaimApplicable(ClaimResult result, IReadOnlyList<PromiseResult> invariants)
     {
@@ -201,8 +204,14 @@ internal sealed class ScenarioRun
         if (!isClusterGenerated || result.Claim.Kind != ClaimKind.History) return true;
         var workload = _scenario.Workloads[result.Claim.Workload];
         var loss = invariants.FirstOrDefault(each => each.Promise == StateTestbed.StateAgreement)?.Violation;
+
+        // First case: the replicated state that held the clients' registers was lost, through more faults than any
+        // cluster can survive.
         if (workload.Kind == WorkloadKind.StateRegister && loss is { IsBeyondBudget: true } && loss.At <= result.At)
             return false;
+
+        // Second case: no operation succeeded. A generated cluster may rightly never serve its clients, who then have
+        // no history to check.
         return _workloads.Histories.Any(
             seen => seen.Workload == workload.Id && seen.History.Operations.Any(operation => operation.IsOk));
     }
@@ -249,8 +258,9 @@ internal sealed class ScenarioRun
 
         // Lease renewals do not count as activity: they come every few seconds, and would keep the run going until its
         // limit.
-        if (changed != Aspect.Raised || _facts.NewlyRaised.Any(each => each.Raised is not TicketLeasesChanged))
-            _lastActivityAt = _lastChangeAt;
+        var isActivity =
+            changed != Aspect.Raised || _facts.NewlyRaised.Any(each => each.Raised is not TicketLeasesChanged);
+        if (isActivity) _lastActivityAt = _lastChangeAt;
         var now = new TimeSpan(_lastChangeAt);
         _statusWatcher.Check();
         _invariants.Look(changed);
@@ -268,12 +278,13 @@ internal sealed class ScenarioRun
 
     /// <summary>
     /// Whether the claims may begin to observe. They ignore the initial boot, so that <c>always: up(n1)</c> can hold.
-    /// That boot is over once no node is still in it, which includes a node that a step has powered off, or as soon as
-    /// the cluster starts or fences anything.
+    /// The initial boot is over once every node has finished it or was powered off during it. It is also over as soon
+    /// as the cluster starts a resource or fences a node.
     /// </summary>
     private bool IsInitialBootOver()
     {
         if (_isInitialBootOver) return true;
+        // Both counters are 1 while a machine boots for the first time.
         var isAnyNodeInFirstBoot =
             _world.Nodes.Any(node => node is { IsBooting: true, PowerGeneration: 1, IncarnationCount: 1 });
         _isInitialBootOver = !isAnyNodeInFirstBoot
@@ -328,7 +339,7 @@ internal sealed class ScenarioRun
     private bool RunEndCheck(long now)
     {
         if (_options.IsGivenUp()) return true;
-        // An observer ends its run only through IsGivenUp.
+        // A run with RunOptions.Observer ends early only through IsGivenUp.
         if (_options.Observer is not null) return false;
         _invariants.Poll();
         // Advance returns true when the epilogue has ended.
@@ -344,14 +355,14 @@ internal sealed class ScenarioRun
         _invariants.AnyFailed || (_options.StopAtBrokenClaim && now == _lastChangeAt && _claims.AnyFailed);
 
     /// <summary>
-    /// Starts the epilogue if the run needs one, and returns whether it is now running. It is skipped for a rehearsal,
-    /// which shows the last status, for a search that reorders inputs, which would waste its choices on it, and when a
-    /// node deliberately sends wrong messages. It is also skipped if anything has failed, or the status may be false.
+    /// Starts the epilogue if the run needs one, and returns whether it is now running.
     /// </summary>
     private bool TryBeginEpilogue(long now)
     {
-        if (_options is { KeepsLastStatus: true } or { Reordering: not null } or { HasFaultyPeer: true }
-            || _invariants.AnyFailed || _invariants.MayHaveFalseStatus) return false;
+        // A rehearsal (KeepsLastStatus) must show the status as the scenario left it. A search that reorders inputs
+        // would waste its choices on the epilogue. A faulty peer deliberately sends wrong messages.
+        if (_options is { KeepsLastStatus: true } or { Reordering: not null } or { HasFaultyPeer: true }) return false;
+        if (_invariants.AnyFailed || _invariants.MayHaveFalseStatus) return false;
         _scenarioResults = FinishClaimsAndMeters(new TimeSpan(now));
         if (_scenarioResults.Claims.Any(each => each.Verdict != Verdict.Held)) return false;
         var administrator = _options.HasOperator ? new SimAdministrator(_world, _stage, _invariants.Excuse) : null;
@@ -394,12 +405,16 @@ internal sealed class ScenarioRun
         now - _lastActivityAt >= QuietPeriod
             || (_advancePrograms is not null && now - _lastIncompleteAt >= MaxTimeAfterWork);
 
-    private bool IsSettled(long now) => AreInvariantsComplete(now) && HasBeenQuiet(now) && _claims.AllDecided
-        && _world.Configuration.RemoteNodes.Where(IsAboutToDetach).IsEmpty && !HasLatentFault() && now >= _earliestEnd;
+    private bool IsSettled(long now)
+    {
+        if (!AreInvariantsComplete(now) || !HasBeenQuiet(now) || !_claims.AllDecided) return false;
+        var detachingRemoteNodes = _world.Configuration.RemoteNodes.Where(IsAboutToDetach);
+        return detachingRemoteNodes.IsEmpty && !HasLatentFault() && now >= _earliestEnd;
+    }
 
     /// <summary>
     /// Whether a resource has a fault that no monitor has detected yet. A run that ended now would pass only because
-    /// the fault has had no effect.
+    /// the fault has had no effect. Nodes in maintenance are ignored.
     /// </summary>
     private bool HasLatentFault() =>
         !((IExactTruth)_facts).IsClusterInMaintenance && _world.Nodes.Any(node =>

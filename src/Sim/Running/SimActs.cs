@@ -149,8 +149,10 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
             return;
         }
 
-        // An enable or a disable is not sent for a group that the cluster file has removed.
-        if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, _appliedFiles.RemovedGroup == subject))
+        // An enable or a disable is not sent for a group that the cluster file has removed. The exemption decides
+        // that, so that the checkers do not expect the command to take effect either.
+        var isGroupRemoved = _appliedFiles.RemovedGroup == subject;
+        if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, isGroupRemoved))
         {
             var command =
                 CommandTimelineEntries.FormatCommand(new OperatorCommand(action, node, subject), world.Configuration);
@@ -168,20 +170,21 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
 
     /// <summary>
     /// Sends a client's request to a node. If the request asks to fence or stop nodes, that is first recorded, so that
-    /// the checkers accept it. <c>Life</c> is the incarnation to fence; without it, the request only asks for that
-    /// number.
+    /// the checkers accept it.
     /// </summary>
     public void SendRequest(NodeId node, ClientRequest request, Action<ClientAnswer?> onAnswer)
     {
+        // Life is the incarnation to fence. A request without it only asks for that number, and fences nothing.
         if (request is FenceNode { Life: not null } fence && world.Configuration.FindNode(fence.Node) is { } target)
             RecordFenceCommand(target, isConfirmation: fence.IsOff);
+        // Any request may change the cluster, so the checker can no longer hold a dry run to its prediction.
         world.Truth.DryRuns.OnDisturbed();
         if (request is TerminateNode { Life: not null }) RecordFenceCommand(node, isConfirmation: false);
         if (request is StopCluster)
             foreach (var each in world.Configuration.AllNodes)
                 world.Truth.CommandRecorder.Record(OperatorAction.Leave, each, subject: 0);
-        // The request passes through the tracker of attributes, which checks the answer to a write. Defer the callback:
-        // the answer arrives during a step of the node, which a verb must not disturb.
+        // Send the request through the tracker of node attributes, which checks the answer if the request writes one.
+        // Defer the callback, because the answer arrives during a step of the node, which a verb must not disturb.
         world.Truth.Prohibitions.Attributes.SendRequest(
             GetMachine(node), request, answer => script.After(delay: 0, () => onAnswer(answer)));
     }
@@ -189,8 +192,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
     public Action ActAtOtherSites(OtherSiteAction act) => world.Sites?.Perform(act) ?? (() => { });
 
     /// <summary>
-    /// Starts a copy of the cluster that uses its witness, and one that requests its tickets. Returns the combined
-    /// delegate that switches both off.
+    /// Starts two foreign copies of the cluster: one that uses the same witness, and one that requests the same
+    /// tickets. Returns the combined delegate that switches both off.
     /// </summary>
     public Action CopyCluster(ClusterCopyKind kind) => SimClusterCopy.Start(world, kind) + world.Sites?.StartCopy();
 

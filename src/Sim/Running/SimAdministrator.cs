@@ -7,10 +7,10 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates the operator who steps in when a run ends with the cluster waiting. The operator knows only the status: it
-/// reads the waits, fulfils the condition of a remedy, and gives that command. A wait is an entry of the status that
-/// says what the cluster or a resource is waiting for, with the remedies that would end it. The invariant L1 then
-/// demands that the service returns.
+/// Simulates the operator who steps in when a run ends with the cluster waiting. The operator knows only what the
+/// status shows. A wait is an entry of the status that says what the cluster or a resource is waiting for, with the
+/// remedies that would end it. The operator picks a remedy, meets its precondition (such as switching a node off), and
+/// gives its command. The invariant L1 (the cluster converges) then demands that the service returns.
 /// </summary>
 /// <param name="grantExemption">
 /// Called with each action of the operator, because some invariants cannot hold after it.
@@ -57,7 +57,8 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
         _rounds++;
         // A cluster-wide wait comes first, and is often the cause of the others. So if there is one, this round applies
         // only the first remedy.
-        foreach (var advice in waits[0].Subject == WaitSummary.ClusterSubject ? chosen[..1] : chosen)
+        var hasClusterWideWait = waits[0].Subject == WaitSummary.ClusterSubject;
+        foreach (var advice in hasClusterWideWait ? chosen[..1] : chosen)
         {
             _attempts[advice] = _attempts.GetValueOrDefault(advice) + 1;
             stage.Report("remedy", statusNode.Id, $"advises '{advice.Command}', and an operator follows");
@@ -69,9 +70,9 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     }
 
     /// <summary>
-    /// Replaces the disks of nodes that are excluded because their history has diverged. No wait ends while such a node
-    /// is excluded, and the status lists no wait for it, only a finding. The operator keeps the side whose status was
-    /// read (see the scenario an-operator-ends-the-dispute-of-two-recoveries).
+    /// Replaces the disks of nodes that are excluded because their history has diverged. The status reports such a node
+    /// as a finding and not as a wait, yet no wait ends while the node is excluded. The operator keeps the history of
+    /// the node whose status was read (see the scenario an-operator-ends-the-dispute-of-two-recoveries).
     /// </summary>
     private bool TryDropStores(SimNode statusNode)
     {
@@ -156,14 +157,15 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     }
 
     /// <summary>
-    /// Chooses the node on which to run the recovery. A node with a new disk refuses, and refers the operator to one
-    /// that has had quorum.
+    /// Chooses the node on which to run the recovery. A newcomer, which is a node with a new disk, refuses a recovery
+    /// and refers the operator to a node that has had quorum.
     /// </summary>
-    private NodeId ChooseRecoveryNode(NodeId statusNode) =>
-        stage.Facts.ViewOf(statusNode) is { } view && view.Newcomers.Contains(statusNode)
-        && view.Nodes - view.Newcomers is { IsEmpty: false } others
-            ? others.Lowest
-            : statusNode;
+    private NodeId ChooseRecoveryNode(NodeId statusNode)
+    {
+        if (stage.Facts.ViewOf(statusNode) is not { } view || !view.Newcomers.Contains(statusNode)) return statusNode;
+        var establishedMembers = view.Nodes - view.Newcomers;
+        return establishedMembers.IsEmpty ? statusNode : establishedMembers.Lowest;
+    }
 
     private void GiveCommand(Advice advice, NodeSet nodes)
     {
@@ -200,10 +202,15 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     private int FindSubjectIndex(Advice advice) => OperatorActionKind.Of(advice.Action).Subject switch
     {
         OperatorSubject.Node => 0,
-        OperatorSubject.Resource when Cluster.FindResource(advice.Subject) is >= 0 and var resource => resource,
-        OperatorSubject.Resource => Cluster.FindGroup(advice.Subject) is >= 0 and var group
-            ? Cluster.Groups[group].Members[0].Index
-            : -1,
+        OperatorSubject.Resource => FindResourceOrFirstMember(advice.Subject),
         _ => Cluster.FindGroupWith(advice.Subject),
     };
+
+    private int FindResourceOrFirstMember(string id)
+    {
+        var resource = Cluster.FindResource(id);
+        if (resource >= 0) return resource;
+        var group = Cluster.FindGroup(id);
+        return group >= 0 ? Cluster.Groups[group].Members[0].Index : -1;
+    }
 }

@@ -13,6 +13,7 @@ namespace Ocf.Sim;
 /// Each sending of a command is an attempt. An attempt that is stuck on a frozen node may still take effect after a
 /// later command has succeeded elsewhere, and so undo it. The operator therefore gives the later command once more when
 /// all such older attempts have ended.
+/// <para>The test oracle (<c>facts.OperatorIntent</c>) is told what the operators want, for the checkers.</para>
 /// </remarks>
 internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler script)
 {
@@ -38,6 +39,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
             hasLifetime: lifetime != default);
         var changesLastingSetting = OperatorActionKind.Of(action) is { Change: not null, IsSwitchover: false };
         if (changesLastingSetting) facts.LostCommands.OnCommandSent(subjectKey);
+
+        // The expiry is a date in seconds on the node's clock. Zero means that the command does not expire.
         var seconds = (long)Math.Ceiling(lifetime.TotalSeconds);
         var until = seconds == 0 ? 0 : world.Nodes[node.Index].Date + seconds;
         var persistent = new Order(new(action, node, subject) { Until = until, Lifetime = seconds }, subjectCommands);
@@ -49,7 +52,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         }
 
         subjectCommands.InForce.Add(persistent);
-        // The oracle treats an enable as pending for as long as the callback returns true.
+        // The oracle treats an enable or a manage as pending for as long as the callback returns true.
         if (action is OperatorAction.Enable or OperatorAction.Manage)
             facts.OperatorIntent.RecordEnable(
                 subject, () => persistent.IsInForce && persistent.LastAttempt?.Outcome != OperatorOutcome.Done);
@@ -85,8 +88,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
                 facts.OperatorIntent
                     .RecordCommand(command.Action, command.Node, command.Resource, racesEarlierCommand: true);
             var olderAttempts = subjectCommands.Attempts.FindAll(each => !each.IsFinished && each.Receiver != receiver);
-            // With IsMove, the cluster refuses a move unless the group then runs as intended. Only the first attempt
-            // asks for that check; the operator forces a retry.
+            // The flag IsMove asks the cluster to refuse a move unless the group then runs as intended. Only the first
+            // attempt asks for that check. A retry is forced.
             var isMove = command.Action == OperatorAction.Move && persistent.LastAttempt is null;
             var attempt = world.Operators.SendCommand(receiver, command with { IsMove = isMove });
             attempt.IsRetry = persistent.LastAttempt is not null;
@@ -107,9 +110,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         });
 
     /// <summary>
-    /// Repeats the command if the attempt has failed, or once the <paramref name="olderAttempts"/> at other nodes have
-    /// ended. Otherwise, if it is the newest command about its subject, tells the oracle that nothing races it any
-    /// more.
+    /// Handles the end of an attempt. The command is repeated if the attempt has failed. It is also repeated after a
+    /// success, once the <paramref name="olderAttempts"/> at other nodes have ended.
     /// </summary>
     private void OnAttemptEnded(Order persistent, SentCommand attempt, List<SentCommand> olderAttempts)
     {
@@ -126,14 +128,15 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         }
         else if (persistent.SubjectCommands.InForce[^1] == persistent)
         {
+            // This is the newest command about its subject, and no older attempt can undo it any more.
             facts.OperatorIntent.RecordCommand(
                 command.Action, command.Node, command.Resource, racesEarlierCommand: false, command.Until != 0);
         }
     }
 
     /// <summary>
-    /// Gives a command again. After an <c>unmove</c> the later moves and bans are repeated too, because a late
-    /// <c>unmove</c> also ends them.
+    /// Gives a command again. Repeating an <c>unmove</c> also ends the moves and bans that were given after it, so
+    /// those commands are repeated too.
     /// </summary>
     private void Repeat(Order persistent)
     {
@@ -146,9 +149,9 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         CommandTimelineEntries.FormatCommand(persistent.Command, world.Configuration);
 
     /// <summary>
-    /// Chooses the node that receives a command; null if there is none. A command about a healthy node goes to that
-    /// node, but a retry does so only if the node has quorum. Otherwise it goes to any healthy node with quorum, and
-    /// failing that to the healthy node that it is about after all.
+    /// Chooses the node that receives a command; null if there is none. The first choice is the node that the command
+    /// is about, if it is healthy and, for a retry, has quorum. The second is any healthy node with quorum. The last is
+    /// the healthy node that the command is about, even without quorum.
     /// </summary>
     private SimNode? FindReceiver(Order persistent)
     {

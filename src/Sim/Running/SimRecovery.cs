@@ -29,6 +29,7 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
     public void Recover(NodeId node, NodeSet lost, Action<string?> onDone) =>
         SendRequest<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, File: default, By: ""), plan =>
         {
+            // The plan is null if the node did not answer. An empty Refusal means that the node agrees.
             if (plan is not { Refusal: "" })
             {
                 onDone(plan?.Refusal ?? NoAnswer);
@@ -44,10 +45,11 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
                 QuorumRecovery.WithoutVotes(running, plan.Voteless), world.FileRegistry.RecipeOf(running),
                 next => applied.AddRecovered(next, running.Agreed.Number));
 
-            // The new epoch must exceed that of an earlier recovery on a node that is now lost. The survivors normally
-            // ensure that by computing it from the date. Only if they have no date does the real command ask the
-            // operator for the last epoch. Zero means that none is given.
-            var lastEpoch = plan.IsUndated && _recoveredNodes.Overlaps(lost) ? world.Truth.Beliefs.LastEpoch : 0;
+            // If a node that is now lost ran an earlier recovery, the new epoch must exceed the epoch of that recovery.
+            // Normally it does, because the survivors compute the epoch from the date. If they have no date, the real
+            // command asks the operator for the last epoch. Zero means that the operator gives none.
+            var needsLastEpoch = plan.IsUndated && _recoveredNodes.Overlaps(lost);
+            var lastEpoch = needsLastEpoch ? world.Truth.Beliefs.LastEpoch : 0;
             _recoveredNodes += node;
             SendRequest<RecoveryPlan>(
                 node, new RecoverCluster(lost, file.Content, By: "", lastEpoch),

@@ -3,16 +3,21 @@ using Ocf.Kernel;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Explores the tree of input orders of one seed depth first, by repeating the run for each leaf. It prunes with sleep
-/// sets (Godefroid 1996). Two inputs are dependent exactly if they are for the same node, or touched state that nodes
-/// share. An order that differs from an explored one only by swapping adjacent independent inputs is skipped. Sleep
-/// sets skip orders but no states, so a check made in every state still covers all reachable states.
+/// Explores all orders in which the nodes of one seed can receive their inputs. The orders form a tree of choice
+/// points, which is searched depth first by repeating the run for each leaf.
+/// <para>
+/// The tree is pruned with sleep sets (Godefroid 1996). Two inputs are independent if they are for different nodes and
+/// neither touched state that nodes share. Swapping two adjacent independent inputs changes nothing, so an order that
+/// differs from an explored order only by such swaps is skipped. The sleep set of a choice point holds the inputs that
+/// would begin such an order. No state is skipped, so a check made in every state still covers all reachable states.
+/// </para>
 /// </summary>
 /// <param name="reduce">False tries every order, to measure what the reduction saves.</param>
 internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
 {
     /// <summary>
-    /// The depth once the window is over. It lies beyond the path, so later inputs are recorded at no choice point.
+    /// The value of <c>_depth</c> once <see cref="Window"/> is over. It matches no choice point of the path, so nothing
+    /// more is recorded.
     /// </summary>
     private const int PastWindow = int.MaxValue;
 
@@ -23,6 +28,7 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
     /// <summary>The time window of the current run. Outside it, inputs are delivered in the default order.</summary>
     public RaceWindow Window { get; set; } = new(TimeSpan.Zero, span: null);
 
+    /// <summary>Returns the index in <paramref name="due"/> of the input to deliver. The default is 0.</summary>
     public int Next(IReadOnlyList<DueInput> due, long now, bool shared)
     {
         // The argument 'shared' says whether the previous input touched shared state, so it belongs to the previous
@@ -35,6 +41,7 @@ internal sealed class DepthFirstOrder(bool reduce) : IDeliveryOrder
             return 0;
         }
 
+        // Several due inputs race each other.
         if (due.Count > 1) Window.OnRace(now);
         if (_depth == _path.Count) _path.Add(new ChoicePoint([.. due], GetSleepSet()));
         var choicePoint = _path[_depth];

@@ -55,10 +55,14 @@ internal sealed class CandidateTester(
     /// <summary>Returns true if the file reproduces the failure, and then keeps it as the smallest so far.</summary>
     public bool TryCandidate(YamlMapping file, bool otherSeedsToo = false)
     {
+        // The last test skips a candidate that was tried before.
         if (IsBudgetExhausted || AddsUnrepairedFault(file) || !_triedTexts.Add(YamlWriter.Write(file))) return false;
         return AcceptIfReproduces(file, Seed, otherSeedsToo ? MaxOtherSeeds : 0, _timeLimitedOptions);
     }
 
+    /// <summary>
+    /// Whether the candidate has lost a step that repairs a fault. It would then fail to converge for a trivial reason.
+    /// </summary>
     private bool AddsUnrepairedFault(YamlMapping file) =>
         failure.Kind == FailureKind.Liveness && UnrepairedFaults.HasMoreThan(file, SmallestFile, _verbs);
 
@@ -67,6 +71,8 @@ internal sealed class CandidateTester(
         if (ScenarioReader.Read(YamlWriter.Write(file), "candidate", testbed).Value is not { } scenario) return false;
         if (scenario.Cluster.AllNodes.Count < MinNodes) return false;
         if (AcceptIfReproduces(file, scenario, seed, runOptions)) return true;
+
+        // Try the seeds from 1 to otherSeeds.
         for (ulong other = 1; other <= otherSeeds && !IsBudgetExhausted; other++)
             if (other != seed && AcceptIfReproduces(file, scenario, other, runOptions))
                 return true;

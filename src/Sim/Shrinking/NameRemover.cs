@@ -53,8 +53,10 @@ internal sealed class NameRemover(string name)
         var entries = new List<YamlEntry>();
         foreach (var entry in mapping.Entries)
         {
+            // Drop an entry whose key is the name.
             if (entry.Key.Value == name) continue;
             var remaining = RemoveReferences(entry.Value);
+            // If a required value is gone, such as the node of a step, then the whole mapping must go.
             if (remaining is null && !isTopLevel && !IsOptionalList(entry)) return null;
             if (remaining is not null && !BecameEmpty(entry.Value, remaining))
                 entries.Add(entry with { Value = remaining });

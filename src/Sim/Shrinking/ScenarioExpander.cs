@@ -47,9 +47,9 @@ internal static class ScenarioExpander
     /// </summary>
     /// <param name="extraDelay">
     /// An extra delay that accumulates: the first step runs that much later, the second twice that much, and so on. It
-    /// preserves two orders within one tick. A step triggered by a condition ran after the event that made the
-    /// condition true, but at the same fixed time it would run before that event. Likewise a swarm ends after its last
-    /// faults are undone, in the same tick.
+    /// preserves the order of things that happened in the same tick. For example, a step that a condition triggered ran
+    /// after the event that made the condition true. With a fixed time and no delay, it would run before that event.
+    /// Likewise a swarm ended only after its last faults were undone.
     /// </param>
     public static Scenario? Expand(Scenario focused, RunResult run, Failure failure, TimeSpan extraDelay = default)
     {
@@ -92,17 +92,18 @@ internal static class ScenarioExpander
     }
 
     /// <summary>
-    /// Makes a step that came from a swarm finish within the run. The invariant L1 (everything runs again after the
-    /// last fault) is checked only once all steps are done. A swarm is done without waiting for its restarts and
-    /// lasting faults, but a separate step waits for them. So a restart gets a timeout, and a fault that would outlast
-    /// the run loses its duration and is never undone. A pause cannot outlast its step, so it becomes a kill, which is
-    /// equally silent to the peers.
+    /// Changes a step that came from a swarm so that it finishes within the run. That is needed because the invariant
+    /// L1 (everything runs again after the last fault) is checked only once all steps are done. A swarm counts as done
+    /// without waiting for its restarts and faults to end, but a separate step does wait.
     /// </summary>
     private static Step MakeStepFinish(Step step, TimeSpan limit) => step.Verb switch
     {
         Restart restart => step with { Verb = restart with { JoinTimeout = JoinTimeout } },
+        // The step has no duration, or one that is shorter than the run.
         _ when step.For is null || step.For.First < limit => step,
+        // A pause needs a duration. A kill needs none, and is equally silent to the peers.
         Pause pause => step with { Verb = new Kill(pause.Nodes, DownFor: null, KilledProcess.Daemon), For = null },
+        // Any other fault loses its duration, and is never undone.
         _ => step with { For = null },
     };
 

@@ -30,7 +30,8 @@ public static class Shrinker
 
     /// <summary>Shrinks the scenario. Returns null if the run with this seed does not fail.</summary>
     /// <param name="search">
-    /// The search whose first failing run for the seed is shrunk; null for a single plain run.
+    /// A search explores other orders of the nodes' inputs. If one is given, its first failing run for the seed is
+    /// shrunk. Null shrinks the single run in the default order.
     /// </param>
     public static ShrinkResult? Shrink(
         Scenario scenario, ulong seed, RunOptions? options = null, ShrinkBudget? budget = null,
@@ -45,7 +46,7 @@ public static class Shrinker
         if (found is null || Failure.FirstOf(found) is not { } failure) return null;
         var startSeed = seed;
         var failedRun = found;
-        // If a plain run fails in the same way, shrink that one, so that the result needs no search.
+        // If a run in the default order fails in the same way, shrink that run, so that the result needs no search.
         if (search != ShrinkSearch.None
             && FindFailureInDefaultOrder(scenario, seed, options, failure, budget) is { } reproduction)
         {
@@ -97,9 +98,9 @@ public static class Shrinker
         CandidateTester tester, Scenario scenario, ulong seed, RunResult failedRun)
     {
         var narrowed = ScenarioExpander.NarrowToFailure(scenario, seed, tester.Failure);
-        // Try the exact times first. Then delay each step by one tick more than the previous one, so that a step which
-        // a condition had triggered still runs after the event that made the condition true. Only that last try uses
-        // other seeds.
+        // Try the exact times first. Then delay each step by one tick more than the previous step, so that a step which
+        // a condition had triggered still runs after the event that made the condition true. Only the delayed version
+        // is tried with other seeds too.
         foreach (var extraDelay in (ReadOnlySpan<TimeSpan>)[TimeSpan.Zero, TimeSpan.FromTicks(1)])
         {
             var expanded = ScenarioExpander.Expand(narrowed, failedRun, tester.Failure, extraDelay);
@@ -109,7 +110,7 @@ public static class Shrinker
         }
 
         if (tester.TryStartFrom(ScenarioWriter.BuildTree(narrowed), seed)) return;
-        // Keep all expectations: another claim may have kept the run going until this one failed.
+        // Last resort: keep all expectations. Without the other claims, the run may end before the failure occurs.
         if (tester.TryStartFrom(ScenarioWriter.BuildTree(narrowed with { Expect = scenario.Expect }), seed)) return;
         throw new InvariantViolation($"seed {seed} does not break {tester.Failure.Id} a second time");
     }

@@ -23,7 +23,11 @@ internal static class UnrepairedFaults
         return CountUnrepaired(steps, verbs) + CountUnrepaired(otherClusterSteps, verbs);
     }
 
-    /// <summary>Returns the step as the other cluster sees it; null if it does nothing there.</summary>
+    /// <summary>
+    /// Unwraps a step such as <c>other-site: {drop: n1}</c>, which runs a verb in the cluster at the other site. The
+    /// inner verb's keys are copied into the step, so that it can be counted like any other. Returns null for other
+    /// steps.
+    /// </summary>
     private static YamlMapping? AtOtherCluster(YamlMapping step) =>
         step.Find("other-site") is YamlMapping verb ? step with { Entries = [.. step.Entries, .. verb.Entries] } : null;
 
@@ -32,9 +36,13 @@ internal static class UnrepairedFaults
         var count = 0;
         for (var i = 0; i < steps.Count; i++)
             foreach (var verb in verbs.Kinds)
-                if (verb.Cures is { } remedies && IsEndlessFault(steps[i], verb.Name)
-                    && !steps.Skip(i + 1).Any(later => HasAnyKey(later, remedies)))
-                    count++;
+            {
+                // Only a fault that keeps the cluster from forming has Cures, the verbs that repair it.
+                if (verb.Cures is not { } remedies || !IsEndlessFault(steps[i], verb.Name)) continue;
+                var isRepairedLater = steps.Skip(i + 1).Any(later => HasAnyKey(later, remedies));
+                if (!isRepairedLater) count++;
+            }
+
         return count;
     }
 

@@ -7,6 +7,10 @@ namespace Ocf.Sim;
 /// next. Events due at the same tick happen in the order in which they were scheduled, unless reordering makes that
 /// order a choice.
 /// </summary>
+/// <param name="order">
+/// Null unless inputs are reordered. With reordering, the nodes' inputs that are due at the same time form a slot. They
+/// are moved from the queue to this buffer, which chooses the order in which they are delivered.
+/// </param>
 internal sealed class Simulation(SlotInputBuffer? order = null)
 {
     private readonly EventQueue _queue = new();
@@ -22,6 +26,7 @@ internal sealed class Simulation(SlotInputBuffer? order = null)
     {
         get
         {
+            // Inputs in the reorder buffer are due now.
             if (order is { Count: > 0 }) return Now;
             return _queue.Count > 0 ? _queue.NextTime : null;
         }
@@ -94,7 +99,10 @@ internal sealed class Simulation(SlotInputBuffer? order = null)
         occurrence.Part.HandleEvent(occurrence);
     }
 
-    // Collects the earliest node inputs into the slot. Stops at any other event, so that it keeps its place among them.
+    /// <summary>
+    /// Moves the earliest node inputs from the queue to the buffer, and returns whether one of them is to be delivered
+    /// next. Returns false if it meets an event that is not a node's input, because such events are never reordered.
+    /// </summary>
     private bool GatherSlot(SlotInputBuffer slot, long limit)
     {
         while (_queue.Count > 0 && _queue.NextTime <= limit)
