@@ -36,7 +36,10 @@ internal sealed class LastTargets(int groupCount)
                 _nodeByGroup[i] = null;
     }
 
-    /// <summary>Remembers the plan's targets, except a provisional first target of a group that is inactive.</summary>
+    /// <summary>
+    /// Remembers the node that the plan has chosen for each group. While placements are provisional, it skips a group
+    /// that is inactive and has no remembered node yet.
+    /// </summary>
     public void Record(in Situation situation, Plan plan)
     {
         Invariant.That(plan.Targets.Length == _nodeByGroup.Length);

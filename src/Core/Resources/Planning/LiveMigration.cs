@@ -41,18 +41,20 @@ internal static class LiveMigration
         situation.Configuration.Resources[resource] is { AllowsMigration: true, CloneOptions: not null };
 
     /// <summary>
-    /// Whether a step of a migrating clone may run now. Instances move one at a time, because no report says which
-    /// source belongs to which target. The leftover of a migration is stopped first, as the scheduler counts it as an
-    /// instance and would stop a healthy one in its place.
+    /// Whether a step of a clone that can migrate may run now. Instances move one at a time, because no report says
+    /// which source belongs to which target. What a migration has left on its source is stopped before any other step,
+    /// because the scheduler counts that leftover as an instance, and would stop a healthy one in its place.
     /// </summary>
     private static bool MayCloneStepRun(in PlannedAction step, in Situation situation, StepTracker steps)
     {
         var table = situation.Table;
         var resource = step.Resource;
+        // Only steps of settled instances are held back. The others finish a migration or a recovery.
         if (table[step.Node, resource].State is not (ResourceState.Started or ResourceState.Stopped)) return true;
         var leftovers = table.In(resource, ResourceState.Departed) | table.In(resource, ResourceState.Stopping);
         if (step.Action != AgentAction.MigrateTo) return leftovers.IsEmpty;
         Invariant.That(steps.GetNodesAwaiting(AgentAction.MigrateTo, resource).Contains(step.Node));
+        // A migration begins only when no action of the clone is under way, and on the lowest of the waiting nodes.
         foreach (var node in situation.Members)
             if (situation.UnderWay(resource, node) is not null)
                 return false;

@@ -34,8 +34,9 @@ internal enum CopyState : byte
 }
 
 /// <summary>
-/// The planner's input about one resource on one node, called a copy. An action under way counts as not yet done. It is
-/// therefore planned again and its dependents wait, so nothing has to be aborted if the situation changes meanwhile.
+/// The planner's input about one resource on one node. The planner calls this a copy, for any kind of resource and not
+/// only a database. An action under way counts as not yet done. The action is therefore planned again and its
+/// dependents wait, so nothing has to be aborted if the situation changes meanwhile.
 /// <paramref name="Peer"/> is the other node of a leftover or of a live migration.
 /// </summary>
 internal readonly record struct Copy(CopyState State, NodeId Peer = default)
@@ -125,11 +126,11 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     private static int? GetPromotionScore(in Situation situation, Resource resource, NodeId node, ResourceState state)
     {
         if (!resource.IsPromotable) return null;
-        // While the promoted role is fully occupied, distrust the score of an instance that has failed, or whose newer
-        // score the log has not committed in time. A healthy primary is then displaced neither by a replica that has
-        // promoted itself, nor by a score that is out of date.
+        // A score is suspect if its instance has failed, or if the log has not committed a newer score in time. While
+        // all promoted slots are in use, a suspect score is not trusted. That keeps a healthy primary from being
+        // displaced by a replica that has promoted itself, or by a score that is out of date.
         var status = situation.Table[node, resource.Index];
-        var isFailing = status.FailCount > 0 && state is ResourceState.Failed or ResourceState.Stopping;
+        var isFailing = status.FailCount > 0 && (state is ResourceState.Failed or ResourceState.Stopping);
         var isScoreSuspect = status.HasOverdueScore || status.IsFailedPrimary || isFailing;
         var mayDisplacePrimary = isScoreSuspect
             && situation.Table.In(resource.Index, ResourceState.Promoted).Count >= resource.MaxPromoted;
@@ -138,10 +139,11 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
         var score = mustKeepRole
             ? StaleStatePolicy.GetRoleKeepingScore(state)
             : situation.GetPromotionScore(resource.Index, node);
-        // The score of an instance that has ended does not carry over to the next one. A score of minus infinity does,
-        // or the primary would be demoted for an instance that then cannot take over.
+        // An inactive instance has no score, because its last score belongs to a run that has ended. Minus infinity is
+        // kept, though. Otherwise the primary would be demoted for an instance that then cannot take over.
         var isInactive = state is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
-        return !isInactive || score == Score.MinusInfinity ? score : null;
+        if (isInactive && score != Score.MinusInfinity) return null;
+        return score;
     }
 
     /// <summary>
@@ -169,8 +171,8 @@ internal readonly record struct Copy(CopyState State, NodeId Peer = default)
     }
 
     /// <summary>
-    /// Returns the target of a migration that has left its source. Empty if the resource runs somewhere, because that
-    /// migration is then over.
+    /// Returns the target of a migration that has left its source. Empty if the resource already runs on as many nodes
+    /// as it may, because the migration is then over. Also empty if the source or the target is ambiguous.
     /// </summary>
     public static NodeSet FindMigrationTargets(in Situation situation, Resource resource)
     {

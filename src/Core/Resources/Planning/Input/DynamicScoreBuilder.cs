@@ -28,6 +28,9 @@ internal readonly record struct DynamicScore(int Group, int Member, NodeSet Node
 internal readonly struct DynamicScoreBuilder(
     SchedulerModel model, Situation situation, LostNodes losses, List<DynamicScore> scores)
 {
+    /// <summary>The <see cref="DynamicScore.Member"/> of a score that applies to the whole group.</summary>
+    private const int WholeGroup = -1;
+
     /// <summary>
     /// The bonus for nodes that are not degraded, out of space or often fenced. It outweighs ordinary preferences, but
     /// not what an operator or a constraint demands.
@@ -38,9 +41,9 @@ internal readonly struct DynamicScoreBuilder(
     public void AddScores(ResourceGroup group)
     {
         AddBans(group);
-        // Prefer the steady members, if any member is not steady. A follower gets no bonus of its own. Its scores are
-        // added to its primary's, where two bonuses would add up to INFINITY and tie with an operator's move
-        // (scenario a-switchover-works-beside-a-degraded-node).
+        // If any node is unsteady (degraded, out of space or often fenced), prefer the other nodes. A follower gets no
+        // bonus of its own, because its scores are added to its primary's. There two bonuses would add up to INFINITY,
+        // and tie with an operator's move (scenario a-switchover-works-beside-a-degraded-node).
         var hasUnsteadyMember = situation.Unsteady.Overlaps(situation.Members);
         if (hasUnsteadyMember && !model.FollowerGroups.Contains(group.Index))
             foreach (var node in situation.Members - situation.Unsteady)
@@ -65,10 +68,10 @@ internal readonly struct DynamicScoreBuilder(
 
     private void AddScores(
         ResourceGroup group, NodeSet nodes, int score, ReasonKind reasonKind, Role role = Role.Unknown) =>
-        scores.Add(new DynamicScore(group.Index, Member: -1, nodes, score, role, new(reasonKind)));
+        scores.Add(new DynamicScore(group.Index, Member: WholeGroup, nodes, score, role, new(reasonKind)));
 
     private void AddBan(
-        ResourceGroup group, NodeSet nodes, ReasonKind reasonKind, string? subject = null, int member = -1)
+        ResourceGroup group, NodeSet nodes, ReasonKind reasonKind, string? subject = null, int member = WholeGroup)
     {
         nodes &= situation.Members;
         if (nodes.IsEmpty) return;
@@ -117,9 +120,9 @@ internal readonly struct DynamicScoreBuilder(
         {
             var index = group.Members[i].Index;
             var id = group.Members[i].Id;
-            // A ban of a critical member applies to the whole group (-1), except where the group is blocked.
+            // A ban of a critical member applies to the whole group, except where the group is blocked.
             var isCritical = i < criticalCount;
-            var bannedMember = isCritical ? -1 : index;
+            var bannedMember = isCritical ? WholeGroup : index;
             var exemptNodes = isCritical ? blocked : NodeSet.Empty;
             // Failures from before a node's restart are kept in the replicated state, so they count only if that is
             // not stale.
@@ -178,9 +181,9 @@ internal readonly struct DynamicScoreBuilder(
     }
 
     /// <summary>
-    /// Returns the nodes to which the group is pinned for now. A group is not stopped for a better node if its start
-    /// there would have to wait for a lost node. Nor does anything move before this node has the attributes of the
-    /// others. For a clone, the promoted role is pinned.
+    /// Returns the nodes on which the group must stay for now; for a clone, on which its promoted role must. A group is
+    /// pinned in two cases. While a lost node is not known off, a start on a better node would have to wait for the
+    /// fencing. And while this node still awaits the attributes of the others, it cannot tell which node is better.
     /// </summary>
     private NodeSet FindPinnedNodes(ResourceGroup group)
     {

@@ -32,7 +32,8 @@ internal sealed class InitialStateBuilder
         // to be stopped (scenario a-failed-probe-does-not-displace-a-healthy-instance).
         AddCopies(firstInstances, isSecondPass: false);
         AddCopies(firstInstances, isSecondPass: true);
-        // Add migration targets last, or they would be mistaken for the node of that instance.
+        // A half-done migration also counts as running on its target. Add the targets only now, because AddCopies
+        // matches instances by the nodes on which they run, and would take the target for the instance's own node.
         foreach (var instance in State.Primitives)
             if (instance.PartialMigration is var (_, target))
                 instance.RunningOn = [target, .. instance.RunningOn];

@@ -52,6 +52,7 @@ internal static class LossPolicies
         var cluster = situation.Configuration;
         var hasFailed = false;
         var groupIndex = cluster.FindGroupWith(ticket.Resource);
+        // A node that has detached is not in the table, and may really run the group.
         if (groupIndex < 0 || !situation.AbsentDetached.IsEmpty) return false;
         foreach (var member in cluster.Groups[groupIndex].Members)
         foreach (var node in situation.Members)

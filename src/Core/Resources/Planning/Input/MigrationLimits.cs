@@ -13,6 +13,7 @@ internal static class MigrationLimits
         if (!situation.MayMigrate || !group.Members[0].AllowsMigration) return false;
         Invariant.That(group.CloneOptions is null || group.Members.Count == 1);
         var table = situation.Table;
+        // For each later member that migrates, the member before it must be running or migrating.
         for (var i = 1; i < group.Members.Count && group.Members[i].AllowsMigration; i++)
         {
             var previousMember = group.Members[i - 1].Index;

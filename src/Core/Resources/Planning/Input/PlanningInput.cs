@@ -33,8 +33,8 @@ internal readonly record struct GroupInput(ReasonKind StopReason, int EnabledMem
 /// <summary>
 /// Everything that a schedule depends on besides the configuration (paper 4.4.5). Placement reads the situation only
 /// through this class, so equal inputs give equal schedules. A new fact needs only a rule in
-/// <see cref="DynamicScores"/>, in <see cref="Copy"/>, or here; change detection, the explanations and the exported CIB
-/// follow from that.
+/// <see cref="DynamicScores"/>, in <see cref="Copy"/>, or here. Change detection, the explanations and the exported CIB
+/// (Pacemaker's configuration format) then pick it up by themselves.
 /// </summary>
 /// <remarks>
 /// This folder translates a running cluster into the scheduler's input. <c>SchedulerModel</c> has what depends on the
@@ -182,8 +182,10 @@ internal sealed class PlanningInput
         else if (standbyByFailure.Contains(node)) ban = ReasonKind.StandbyByFailure;
         else if (toFence.Contains(node)) ban = ReasonKind.ToFence;
         else if (isUnderMaintenance) ban = ReasonKind.Maintenance;
+        // Facts has the node attributes that rules read. They are withheld while they may be outdated.
         var attributes = situation.IsStale ? null : situation.Facts?[node.Index];
-        return new(ban, IsPresent: true, isUnderMaintenance, attributes, situation.Flapping.Contains(node), isLeaving);
+        var isDegraded = situation.Flapping.Contains(node);
+        return new(ban, IsPresent: true, isUnderMaintenance, attributes, isDegraded, isLeaving);
     }
 
     private static GroupInput CreateGroupInput(in Situation situation, ResourceGroup group)

@@ -27,6 +27,7 @@ internal static class PromotableUniqueClones
     {
         Invariant.That(groups.Count == definitions.Count);
         var result = new List<ResourceDefinition>(groups.Count);
+        // The instances of a clone are consecutive groups. The first one yields the clone, which includes the others.
         foreach (var group in groups)
             if (group is not { IsPromotable: true, Instance: { } instance }) result.Add(definitions[group.Index]);
             else if (instance.Number == 0) result.Add(DefineClone(instance.Owner, definitions.Skip(group.Index)));

@@ -38,7 +38,8 @@ internal sealed class RestartOrder
             return;
         var delayed = new SortedSet<(int Group, AgentAction Action)>();
         var pendingGroups = new Queue<int>();
-        // Begin with the groups that are stopping or about to, and delay all that they need, directly or not.
+        // Collect in "delayed" the starts and promotions that a stopping group needs, directly or through other groups.
+        // The search begins with the groups whose stop or demotion is due now, or is under way.
         foreach (var action in actions)
             if (IsStopOrDemote(action.Action))
                 pendingGroups.Enqueue(model.GroupOf(action.Resource).Index);
@@ -53,7 +54,7 @@ internal sealed class RestartOrder
                     pendingGroups.Enqueue(prerequisite.Group);
         var table = situation.Table;
 
-        // Delay an action only if its role is active nowhere.
+        // Delay an action only if its role is active nowhere, which means that the resource or its primary was lost.
         actions.RemoveAll(each => delayed.Contains((model.GroupOf(each.Resource).Index, each.Action))
             && IsRoleInactive(each));
 

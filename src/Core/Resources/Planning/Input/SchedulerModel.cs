@@ -133,8 +133,8 @@ internal sealed class SchedulerModel
     }
 
     /// <summary>
-    /// Converts a score on a node into a location constraint. In an opt-in cluster only a configured score, or a
-    /// substitute for a rule, admits the resource to the node.
+    /// Converts a score on a node into a location constraint. In an opt-in cluster (one that is not symmetric), a
+    /// resource may run only on nodes to which a constraint admits it. Only two kinds of score do that; see below.
     /// </summary>
     public LocationConstraint ToLocationConstraint(in DynamicScore dynamicScore, NodeId node)
     {
@@ -255,11 +255,13 @@ internal sealed class SchedulerModel
         return [orderWithSets, .. reverseOrders];
 
         // A group is represented by the member that acts last: its first one for a stop, otherwise its last one.
-        string GetLastActingResource(string id) =>
-            !namesRole && configuration.FindGroup(id) is >= 0 and var group
-            && configuration.Groups[group].CloneOptions is null
-                ? configuration.Groups[group].Members[order.FirstAction == "stop" ? 0 : ^1].Id
-                : GetSchedulerName(configuration, id, namesRole);
+        string GetLastActingResource(string id)
+        {
+            if (!namesRole && configuration.FindGroup(id) is >= 0 and var groupIndex
+                && configuration.Groups[groupIndex] is { CloneOptions: null } plainGroup)
+                return order.FirstAction == "stop" ? plainGroup.Members[0].Id : plainGroup.Members[^1].Id;
+            return GetSchedulerName(configuration, id, namesRole);
+        }
     }
 
     private static string GetSchedulerName(ResourceGroup group) =>

@@ -26,10 +26,11 @@ internal sealed class StaleStatePolicy
         // Node health is read from attributes, so a health strategy could forbid the start of any group.
         var restrictsAll = startsNothing || configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None;
         Array.Fill(_needsCurrentState, restrictsAll);
-        foreach (var location in configuration.Locations
-            .Where(each => ReadsReplicatedAttribute(each) && MayForbidStart(each)))
-        foreach (var id in location.Resources)
-            RequireCurrentState(id);
+        var restrictingLocations =
+            configuration.Locations.Where(each => ReadsReplicatedAttribute(each) && MayForbidStart(each));
+        foreach (var location in restrictingLocations)
+            foreach (var id in location.Resources)
+                RequireCurrentState(id);
         foreach (var colocation in configuration.Colocations.Where(ReadsReplicatedAttribute))
             RequireCurrentState(colocation.Dependent);
         // A ticket that only the promoted role needs cannot forbid a start.
@@ -54,6 +55,7 @@ internal sealed class StaleStatePolicy
     public bool IsHoldingBack(ResourceGroup group, in Situation situation) =>
         IsStartWithheld(group, situation) || LacksPromotedInstance(group, situation);
 
+    // For a promotable clone, HomesOf returns the nodes on which it is promoted.
     private static bool LacksPromotedInstance(ResourceGroup group, in Situation situation) =>
         group is { IsPromotable: true, StaysUnpromoted: false } && situation.HomesOf(group).IsEmpty;
 

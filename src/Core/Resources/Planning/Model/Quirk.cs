@@ -5,6 +5,11 @@ namespace Ocf.Resources.Scheduling;
 /// mostly costs an extra step or a wait. An Ocf cluster plans with no quirk. A CIB is planned with all of them, to show
 /// what Pacemaker would do. The manual's list of differences is generated from the one-line summaries.
 /// </summary>
+/// <remarks>
+/// A CIB is Pacemaker's XML configuration. An instance is one copy of a clone. A follower is a resource that is
+/// colocated with another one, and a rival is one that must avoid it. A resource is frozen if it has lost its ticket
+/// and is left as it is, and stuck if it cannot be stopped.
+/// </remarks>
 internal enum Quirk
 {
     /// <summary>An instance that cannot stay may take the node of a healthy one, which restarts elsewhere.</summary>

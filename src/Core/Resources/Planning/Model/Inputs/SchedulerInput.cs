@@ -4,6 +4,7 @@ namespace Ocf.Resources.Scheduling;
 /// <remarks>
 /// This folder holds the top level of the scheduler's data. <c>SchedulerInput</c> combines the definitions and records
 /// of the parent folder, and <c>ClusterOptions</c> has the options for the whole cluster.
+/// The scheduler plans both Ocf clusters and CIBs, which are Pacemaker's XML configurations.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SchedulerInput
