@@ -43,6 +43,7 @@ internal sealed class ZoneQuorum
     public bool IsQuorate(string zone, NodeSet members, bool hasClusterQuorum)
     {
         if (zone == "") return hasClusterQuorum;
+        // Weigh returns 1 for a majority, 0 for a tie, and -1 for a minority.
         return ZoneTree.Weigh(_zones, NodesIn(zone), members, _votesOf) >= (hasClusterQuorum ? 0 : 1);
     }
 

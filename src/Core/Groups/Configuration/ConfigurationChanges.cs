@@ -16,13 +16,14 @@ namespace Ocf.Groups;
 /// <item>A node that was away during a change. If the votes have changed, the members exclude it from their view, and
 /// if the token has changed, it may not even make contact. So nodes whose configurations differ ask each other.</item>
 /// <item>A node with an empty disk. It does not yet know its cluster's protocol level, and so cannot ask; the members
-/// offer it the revision. It may also be the only node that has a revision, in its cluster file
-/// (a-pair-meets-again-after-a-change-and-a-new-disk).</item>
+/// offer it the revision. Its own cluster file may also hold a revision that no other node has (scenario
+/// <c>a-pair-meets-again-after-a-change-and-a-new-disk</c>).</item>
 /// <item>A remote node, which has no copy of the state. It asks in every view. The members also send it each new
 /// revision unasked, because it could not detect a change of keys.</item>
 /// </list>
 /// The running revision is the one that this node has applied (<c>configuration.Agreed</c>); the newest one may be
-/// ahead of it. A revision's text is empty if this node's cluster file was edited by hand since that revision.
+/// ahead of it. A revision's text is empty if this node's cluster file was edited by hand since that revision. A
+/// revision is "settled" once a majority has formed a view under its votes.
 /// <para>
 /// This folder stores and distributes the revisions of the configuration. <c>RevisionEntries</c> lays them out in the
 /// replicated state, and <c>RevisionWriter</c> makes the commands that add one. <c>ConfigurationChanges</c> finds each
@@ -37,8 +38,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     public const string Prefix = ClusterEntry.Prefix + "configuration/";
 
     /// <summary>
-    /// The minimum interval between offers. A revision is large, and a new node may wait for minutes with the file that
-    /// is to add it.
+    /// The minimum interval between offers. A revision is large, and a new node's configuration may differ for minutes
+    /// while that node waits to be added.
     /// </summary>
     private static readonly TimeSpan OfferInterval = TimeSpan.FromSeconds(5);
 
@@ -69,7 +70,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     // What this node last learnt from its peers' heartbeats; null before the first report.
     private Connectivity? _connectivity;
 
-    // A view that will settle the running revision once its members' heartbeats show the same settings.
+    // A view in which the running revision counts as settled as soon as the heartbeats of all its members show the same
+    // configuration. Null if no view is waiting for that.
     private View? _viewAwaitingSettlement;
 
     // The number of the last revision that this node has recorded on disk as settled.
@@ -87,8 +89,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     // Whether this node's hand-edited file is to be replaced by the committed revision of the same number.
     private bool _discardsManualEdit;
 
-    // Set while the cluster file may be from another history: how and when the node started, and the peers that may be
-    // sent its revision.
+    // Set while this node's cluster file may be left over from another history (see TrackLeftoverFile). It holds the
+    // start event, the time of the start, and the peers to which the file's revision may be sent.
     private (Started Start, Instant At, NodeSet Trusted)? _leftoverFile;
 
     // Set on a remote node of a recovered cluster, whose revision may be from the abandoned history.
@@ -145,8 +147,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     {
         TrackLeftoverFile(input);
 
-        // A node with an empty disk ignores revisions until a heartbeat has brought the protocol level (LevelAdopted).
-        // They are sent again.
+        // A node with an empty disk does not know the protocol level until a peer's heartbeat has brought it. Until
+        // then it drops the revisions that it receives. The peers send them again.
         _hasHeardPeer |= input.Event is PeerDiffers;
         var carriesRevision = input.Event is ChangeGiven or RevisionPart;
         var awaitsLevel = _level < FeatureLevel.ConfigurationChanges && !_hasHeardPeer && !isRemote;
@@ -272,7 +274,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     {
         // Give up a hand-edited file if it keeps a peer out of the cluster, unless the edit changed the votes.
         // VotesBeforeEdit is the hash of the votes before the edit, and zero if the file was not edited.
-        _discardsManualEdit |= differs.IsKeptOut && _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
+        var isEditedWithSameVotes = _newest.VotesBeforeEdit == VoteChange.HashOf(configuration);
+        _discardsManualEdit |= differs.IsKeptOut && isEditedWithSameVotes;
         RequestRevisions(differs.Node, effects);
         // LowLevel is the protocol level in force at a peer that also speaks a newer one, and zero for any other peer.
         if (differs.LowLevel is > 0 and < FeatureLevel.ConfigurationChanges) OfferRevisions(now, differs.Node, effects);
@@ -301,9 +304,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     }
 
     /// <summary>
-    /// Tracks which peers may be sent this node's revision, in two cases where it may be from an abandoned history.
-    /// Its higher number would then replace the configuration of the live history
-    /// (a-wiped-node-brings-no-configuration-of-its-former-history).
+    /// Tracks which peers may be sent this node's revision. In two cases that revision may be from an abandoned
+    /// history. If its number is higher, it would replace the configuration of the live history (scenario
+    /// <c>a-wiped-node-brings-no-configuration-of-its-former-history</c>).
     /// <para>
     /// A node whose store was wiped keeps its cluster file. Until it has identified its cluster, it sends that
     /// revision only to trusted peers. A remote node records no history, so after a recovery it sends no revisions.
@@ -338,7 +341,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         if (changed.IsWhole) _entries.Clear();
         var isAffected = false;
         for (var i = 0; i < changed.Entries.Count; i++) isAffected |= _entries.Apply(changed.Entries[i]);
-        // A node that replays the log must not go back through the revisions before its own file.
+        // Adopt revisions only once the copy of the state is current. While this node replays the log, it would
+        // otherwise go through the revisions that precede its own cluster file.
         _wasCurrent |= changed.IsCurrent;
         if (_wasCurrent && isAffected)
             foreach (var number in _entries.Numbers)
@@ -363,9 +367,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// <param name="text">The text of the revision, or only its first part.</param>
     private bool CheckSupersedesNewest(NodeId from, ulong number, string text, Effects effects)
     {
-        // A hand-edited file gives way to the revision of the same number once it excludes a peer that runs that
-        // revision; otherwise two nodes with such a file would fence that peer. An edit of the votes never gives way,
-        // because that is how an operator regains quorum.
+        // Once a hand-edited file has kept out a peer, the committed revision of the same number replaces the file.
+        // Otherwise two nodes with the edited file would fence that peer. A file with edited votes is never replaced,
+        // because editing the votes is how an operator regains quorum.
         if (_discardsManualEdit && number == _newest.Number) return true;
         if (number != _newest.Number || _newest.Text == "") return number > _newest.Number;
         // Compare only as many characters as fit into one entry, because the text may be just the first part.
@@ -376,7 +380,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     }
 
     /// <summary>
-    /// Asks a peer for newer revisions. A node that drops its hand-edited file also asks for that revision itself.
+    /// Asks a peer for newer revisions. A node that is giving up its hand-edited file reports one number less, so that
+    /// it also gets the unedited text of its own revision.
     /// </summary>
     private void RequestRevisions(NodeId peer, Effects effects) =>
         effects.Send(
@@ -422,8 +427,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     }
 
     /// <summary>
-    /// Records the running revision as settled once a majority has formed a view with its votes. All members of a view
-    /// know its votes, so they have applied each removal that the votes reflect.
+    /// Records the running revision as settled if the view has a majority and was formed under that revision's votes.
+    /// All members of such a view have applied the same votes, so they all know which nodes the revision has removed.
     /// </summary>
     private void SettleRunningRevision(View view, Effects effects)
     {

@@ -44,8 +44,8 @@ public sealed partial record RevisionPartWanted(ulong Number, [Max(RevisionEntri
 }
 
 /// <summary>
-/// Reports that a majority of these nodes has formed a view under that revision, and therefore knew the removed nodes
-/// to be off.
+/// Reports that the revision with this number has settled: a majority of its nodes has formed a view under it. That
+/// majority knew that the nodes which the revision removed were off.
 /// </summary>
 /// <param name="Nodes">All nodes of the configuration after the change.</param>
 [Wire(12, 2), Since(2)]

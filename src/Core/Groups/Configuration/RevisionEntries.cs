@@ -7,7 +7,8 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// Reads and lays out the revisions of the configuration in the replicated state. A revision is one entry. If its text
-/// is too long for one value, that entry holds only the number of parts, and the parts are written before it.
+/// is too long for one value, that entry holds only the number of parts, and the parts are written before it. Here a
+/// "revision" is a version of the configuration, and a "state revision" is a version of the replicated state.
 /// </summary>
 internal sealed class RevisionEntries
 {
@@ -24,10 +25,12 @@ internal sealed class RevisionEntries
     private const string PartCountPrefix = "parts ";
 
     /// <summary>
-    /// Released clients read any unknown key as revision 0, so the keys of parts sort before the real revision 0.
+    /// Released clients read any key that they do not know as revision 0. The leading dot makes the keys of parts sort
+    /// before the real revision 0, which therefore comes last and prevails.
     /// </summary>
     private const string PartPrefix = ConfigurationChanges.Prefix + ".parts/";
 
+    // By key: the entry's value, and the state revision that last wrote it.
     private readonly SortedDictionary<string, (string Value, ulong Changed)> _entries = new(StringComparer.Ordinal);
 
     /// <summary>The revisions that are kept, oldest first.</summary>
@@ -93,18 +96,23 @@ internal sealed class RevisionEntries
     }
 
     /// <summary>
-    /// Returns the highest revision number that any node may have, given the revision of the replicated state. One node
-    /// of a pair may have taken over since the last change, which shows as a gap in the state's revisions. Its peer may
-    /// have made changes alone, and would return with a higher number that undoes the next change here. So each
-    /// takeover also skips a range of revision numbers.
+    /// Returns the highest revision number that any node may have, given the current state revision.
+    /// <para>
+    /// Suppose n1 of a two-node cluster has taken over without n2. Meanwhile n2 may have made changes alone, and would
+    /// return with a higher number that undoes n1's next change. So each takeover since the last change skips a range
+    /// of numbers. The takeovers can be counted, because each one makes the state revision jump by a fixed amount.
+    /// </para>
     /// </summary>
     public ulong GetHighestPossibleNumber(ulong stateRevision)
     {
-        // Revision 0 is written just before the first change, and so after any takeover.
+        // Without a change, count all takeovers. Revision 0 is written only just before the first change, so the time
+        // of its write would hide them.
         var writtenAt =
             NewestNumber == 0 ? 0 : Math.Min(stateRevision, _entries[ConfigurationChanges.KeyOf(NewestNumber)].Changed);
-        var takeovers = (stateRevision - writtenAt) / (EpochGaps.Takeover * EpochGaps.RevisionsPerEpoch);
-        return NewestNumber + takeovers * (EpochGaps.Takeover / EpochGaps.EpochsPerChange);
+        var stateRevisionsPerTakeover = EpochGaps.Takeover * EpochGaps.RevisionsPerEpoch;
+        var numbersPerTakeover = EpochGaps.Takeover / EpochGaps.EpochsPerChange;
+        var takeovers = (stateRevision - writtenAt) / stateRevisionsPerTakeover;
+        return NewestNumber + takeovers * numbersPerTakeover;
     }
 
     /// <summary>Returns a condition that holds while that revision's entry is unchanged, or still absent.</summary>
@@ -118,7 +126,7 @@ internal sealed class RevisionEntries
     public IEnumerable<string> GetKeysToEvict(AgreedText next)
     {
         var expired = new List<string>();
-        // The new revision counts too.
+        // Add up the revisions from the new one back to the oldest. Those beyond either limit are evicted.
         var count = 1;
         var bytes = next.Text.Length;
         foreach (var number in Numbers.Reverse())

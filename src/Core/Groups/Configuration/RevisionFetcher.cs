@@ -20,15 +20,16 @@ internal sealed class RevisionFetcher
         var sinceLastRequest = input.Now - _lastRequestAt;
         if ((part.Number, part.Digest) != _target)
         {
-            // Switch to another revision only at its first part. A transfer that is making progress yields only to a
-            // newer revision.
+            // This part belongs to another revision than the one being fetched. Switch only at a first part. If the
+            // current transfer has made progress within one token, switch only to a newer revision.
             var keepsTransfer = _parts.Count > 0 && part.Number <= _target.Number && sinceLastRequest < timing.Token;
             if (part.Index > 0 || keepsTransfer) return null;
             _parts.Clear();
             _target = (part.Number, part.Digest);
         }
 
-        // An unexpected part repeats the last request, but at most once per heartbeat interval.
+        // Store the part if it is the next one. Any other part makes this node repeat its last request below, but at
+        // most once per heartbeat interval.
         if (part.Index == _parts.Count) _parts.Add(part.Text);
         else if (sinceLastRequest < timing.Heartbeat) return null;
         if (_parts.Count < part.Count)

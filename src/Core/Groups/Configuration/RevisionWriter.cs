@@ -4,9 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Produces the commands that add one revision to the replicated state, using compare-and-set. The last command
-/// requires that no part has been overwritten. So if two nodes write the same number, at most one succeeds, and with
-/// its own text.
+/// Produces the commands that add one revision of the configuration to the replicated state, using compare-and-set. A
+/// long revision is written in parts, one per command. The last command commits the revision, on the condition that no
+/// part has been overwritten. So if two nodes write the same number, at most one succeeds, and with its own text.
 /// </summary>
 /// <param name="history">The history that the revision follows.</param>
 /// <param name="preparations">Commands that must have succeeded before the revision is written.</param>
@@ -17,15 +17,21 @@ internal sealed class RevisionWriter(
     IEnumerable<StateCommand>? preparations = null)
 {
     /// <summary>
-    /// The number of removals that fit into a command beside a full value. The next revision removes the rest.
+    /// The number of removals that fit into a command beside a value of maximum size. If more keys have expired, the
+    /// writer of the next revision removes the rest.
     /// </summary>
     private const int MaxRemovals = 48;
 
     private readonly Queue<StateCommand> _preparations = new(preparations ?? []);
     private readonly Queue<StateAction> _writes = new(RevisionEntries.CreateWrites(revision));
-    private readonly List<StateCondition> _conditions =
-        new() { history.CreateUnchangedCondition(revision.Number),
-            history.CreateUnchangedCondition(history.NewestNumber) };
+
+    // The conditions of each write. At first they require that nobody else has written this revision or changed the
+    // newest one. Each completed write adds the condition that its own entry is unchanged.
+    private readonly List<StateCondition> _conditions = new()
+    {
+        history.CreateUnchangedCondition(revision.Number),
+        history.CreateUnchangedCondition(history.NewestNumber),
+    };
 
     private readonly string[] _expiredKeys = [.. history.GetKeysToEvict(revision).Take(MaxRemovals)];
 
@@ -46,23 +52,25 @@ internal sealed class RevisionWriter(
         var write = _writes.Peek();
         var removals = IsAtFinalWrite ? _expiredKeys.Select(key => new StateAction(StateActionKind.Remove, key)) : [];
         var command = new StateCommand([.. _conditions], [write, .. removals], Author: IsAtFinalWrite ? author : null);
+        // The last argument asks for the written entry to be returned, which TryAdvance reads from done.Seen.
         return new ComponentCommand(command, purpose, write.Key);
     }
 
     /// <summary>
-    /// Moves on to the next command if the last one took effect. That is judged by the stored entry, because the result
-    /// is unknown after a snapshot and meaningless in another view.
+    /// Moves on to the next command if the last one took effect. A write is judged by the stored entry, because the
+    /// command's result is unknown after this node has loaded a snapshot, and is meaningless in another view.
     /// </summary>
     /// <returns>False if the command has not been carried out.</returns>
     public bool TryAdvance(ComponentCommandDone done)
     {
         Invariant.That(!IsCommitted);
-        // In another view this result means nothing, but the writes that follow fail there too.
+        // A preparation is judged by its result alone. If the view has changed, the writes that follow will fail.
         if (_preparations.TryDequeue(out _)) return done.Result.Outcome == StateOutcome.Done;
         var write = _writes.Peek();
         if (done.Result.Outcome is not (StateOutcome.Done or StateOutcome.Unknown)) return false;
         if (done.Seen.FirstOrDefault(each => each.Key == write.Key) is not { } entry) return false;
-        // The value of a multi-part revision's entry does not show who wrote it, so compare the state revision too.
+        // The write is this writer's if the entry was last changed by this command, or holds the whole text. The entry
+        // of a revision in parts holds only their count, which another writer could have written too.
         var isOwnWrite = entry.Changed == done.Result.Revision || entry.Value == revision.Text;
         if (!isOwnWrite) return false;
         _writes.Dequeue();

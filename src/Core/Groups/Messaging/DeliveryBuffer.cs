@@ -2,11 +2,14 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>Batches the delivery of messages to this node's clients, and holds it back at the end of a view.</summary>
+/// <summary>
+/// Batches the delivery of process group messages to this node's clients, and holds it back at the end of a view.
+/// </summary>
 /// <remarks>
-/// The last items of a view are delivered in one step, and the quorum that remains after them and after the loss of
-/// nodes is decided only after that step. So answers for groups with quorum wait for the decision, and a loss of quorum
-/// is reported before the messages.
+/// A client receives its messages and all other notifications as "answers" to its request to join. When a view ends,
+/// its remaining messages are delivered in one step. Whether a group still has quorum is decided only after that step,
+/// but a client must learn of a loss of quorum before it gets those messages. So the answers for each group that had
+/// quorum are held until the decision has arrived.
 /// </remarks>
 internal sealed class DeliveryBuffer(SubscriptionList subscriptions, GroupQuorumTracker quorum)
 {

@@ -151,7 +151,7 @@ internal sealed class FlushProtocol(
         if (_plan is not { } plan || from != plan.Source) return false;
         if (resent.First != previousStream.Received + 1) return false;
         var missingCount = plan.Received - previousStream.Received;
-        // This node has the whole order up to its own last item, so none of its own items can be missing.
+        // This node has received the order at least up to its own last item, so a resent item is never its own.
         return (ulong)resent.Items.Count <= missingCount && resent.Items.All(item => item.From.Node != self);
     }
 

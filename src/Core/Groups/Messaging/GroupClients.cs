@@ -9,11 +9,16 @@ namespace Ocf.Groups;
 /// the delivered items of their groups to them.
 /// </summary>
 /// <remarks>
-/// Here a member is a client that has joined a group, and a listener is one that only receives. A long message is sent
-/// in several items: <c>IsPart</c> means that more follow, and <c>IsRest</c> that an earlier one has come. When
-/// partitions merge, the nodes first announce their groups' members to each other in the new order. A view change calls
-/// <see cref="EndView"/>, then <see cref="Deliver"/> for the old view's remaining items, and then
+/// Here a member is a client that has joined a group, and a listener is one that only receives. An item is a message or
+/// a change in a group, and all nodes deliver the items of a view in the same total order.
+/// <para>
+/// A long message is sent in several items: <c>IsPart</c> means that more follow, and <c>IsRest</c> that an earlier one
+/// has come. When partitions merge, the nodes first announce their groups' members to each other in the new order.
+/// </para>
+/// <para>
+/// A view change calls <see cref="EndView"/>, then <see cref="Deliver"/> for the old view's remaining items, and then
 /// <see cref="BeginView"/>.
+/// </para>
 /// </remarks>
 internal sealed class GroupClients
 {
@@ -26,7 +31,7 @@ internal sealed class GroupClients
     private readonly MergeAnnouncements _mergeAnnouncements;
     private readonly MemberChangeHandler _memberChanges;
 
-    // The view whose items are being delivered, and its packed id.
+    // The view whose items are being delivered, and its id packed into one number, as clients receive it.
     private View? _currentView;
     private ulong _packedViewId;
 
@@ -203,7 +208,9 @@ internal sealed class GroupClients
         }
     }
 
-    /// <summary>If the view is ending with a loss of nodes, tells a group's clients before they get more.</summary>
+    /// <summary>
+    /// If the view is ending with a loss of nodes, reports that to a group's clients before they receive anything else.
+    /// </summary>
     private void ReportViewEnd(string group, Effects effects)
     {
         if (_viewEndNotice is null) return;
@@ -262,7 +269,7 @@ internal sealed class GroupClients
         var isLastPart = item.IsRest && !item.IsPart;
         if (isLastPart) _stateTransfers.RequestMissingStates(item.Group);
         if (!isDeliverable) return;
-        // The receivers already know the process of a member, so an item carries one only if its sender is not.
+        // An item carries the sender's process only if the sender is not a member. That of a member is already known.
         Outsider? outsider =
             item.Process is { } process ? new(_node.Configuration.NameOf(item.From.Node), process) : null;
         var message = new MessageTold(

@@ -130,7 +130,8 @@ public sealed partial record GroupItem(
         Kind is GroupItemKind.Present or GroupItemKind.Unfinished or GroupItemKind.Announced;
 
     /// <summary>
-    /// Whether a correct node could have sent the item: its sender has an incarnation, and its fields suit its kind.
+    /// Whether a correct node could have sent the item: its sender has an incarnation (<c>Life</c>), and its fields
+    /// suit its kind.
     /// </summary>
     internal bool IsPlausible => From.Life > 0 && Kind switch
     {
@@ -148,6 +149,7 @@ public sealed partial record GroupItem(
     /// <summary>Returns the maximum number of bytes that the item takes in a message.</summary>
     public int CountBytes()
     {
+        // Rules.Own holds the node sets of a user-defined quorum rule, and is null for any other rule.
         var quorumSetCount = Rules.Own?.Sets.Count ?? 0;
         var processBytes = Process is null ? 0 : BytesPerProcess;
         return Overhead + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group)

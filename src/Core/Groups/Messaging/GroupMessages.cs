@@ -8,7 +8,8 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// A member tells the sequencer how many items of the view's total order it has received, and whether it has items to
-/// send.
+/// send. An item is a message or a change in a process group. Members send their items in turns, and the sequencer is
+/// the node that grants the turns.
 /// </summary>
 [Wire(11, 9), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -30,7 +31,8 @@ public sealed partial record TurnGiven(ViewId View, ulong Turn, ulong Stable) : 
 }
 
 /// <summary>
-/// Reports that every member has received the items up to a position, so that safe ones can be delivered.
+/// Reports that every member has received the items up to a position. Items that were sent as "safe" wait for this
+/// before they are delivered.
 /// </summary>
 [Wire(11, 11), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -50,7 +52,10 @@ public sealed partial record ItemsOrdered(
 {
     public const int MaxItems = 512;
 
-    /// <summary>The most bytes of all items. Each message costs a system call and wakes several threads.</summary>
+    /// <summary>
+    /// The maximum size of a batch's items, in bytes. It is large, because each message costs a system call and wakes
+    /// several threads.
+    /// </summary>
     public const int Length = 52_000;
 
     public override Channel Channel => Channel.Reliable;
@@ -122,7 +127,7 @@ public readonly partial record struct PlannedEnd(OrderId Last, NodeSet Members, 
 
 /// <summary>
 /// Identifies the total order of one view. A node with an empty disk numbers its views anew, so two unrelated views may
-/// have the same id. The incarnation of their founder tells them apart.
+/// have the same id. The incarnation of the node that founded the view (<c>FounderLife</c>) tells them apart.
 /// </summary>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -136,7 +141,9 @@ public readonly partial record struct OrderId(ViewId View, ulong FounderLife) : 
     public override string ToString() => View.ToString();
 }
 
-/// <summary>Requests the items of the previous order that the sender lacks, from a position on.</summary>
+/// <summary>
+/// Requests the items that the sender lacks of the previous order (<c>Last</c>), from the position <c>From</c> on.
+/// </summary>
 [Wire(11, 4), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record ItemsWanted(ViewId View, OrderId Last, ulong From) : Message

@@ -11,10 +11,12 @@ namespace Ocf.Groups;
 /// </summary>
 /// <remarks>
 /// An item is one element of the total order: a message, or a change in a group. Within a view the nodes order their
-/// items by taking turns (<see cref="TurnProtocol"/>). When a new view is installed, <c>FlushProtocol</c> brings them
-/// to the same end of the previous order; they deliver its remaining items, and then the new order begins. The total
-/// order is also causal and FIFO, so weaker guarantees need no separate mechanism. A message that must not be delivered
-/// before all nodes have it is sent as safe. A position that all nodes have received is called stable.
+/// items by taking turns (<see cref="TurnProtocol"/>). When a new view is installed, <c>FlushProtocol</c> first gives
+/// all nodes the same items of the previous order. They deliver those items, and then the new order begins.
+/// <para>
+/// The total order is also causal and FIFO, so weaker guarantees need no separate mechanism. A "safe" message is not
+/// delivered before all nodes have it. A position in the order is "stable" once all nodes have received it.
+/// </para>
 /// <para>
 /// This folder implements process groups on a total order of messages. <c>Sequencer</c> and <c>TurnProtocol</c> make
 /// the order within a view, <c>ItemStream</c> buffers it, and <c>FlushProtocol</c> flushes it between views.

@@ -19,7 +19,7 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     /// </summary>
     public const int MaxDynamicVotingGroups = 128;
 
-    // By group: the nodes that have members now, and where in the total order the group's first member joined.
+    // By group: the nodes that have members now, and the view and position at which the group's first member joined.
     private readonly SortedDictionary<string, (NodeSet Now, GroupNodes First)> _nodesByGroup =
         new(StringComparer.Ordinal);
 
@@ -62,8 +62,8 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
 
     /// <summary>
     /// Raises <c>GroupNodesChanged</c> for every group, even an unchanged one, in a new view and after a merge. Dynamic
-    /// voting identifies a vote by its position in the total order, so all nodes must name the same position. Without
-    /// this they would not, because each side of a merge learns of the other's members at a different point.
+    /// voting identifies a vote by its position in the total order, so all nodes must name the same position. During a
+    /// merge each side sees the group's nodes change at different positions, so this call supplies a common one.
     /// </summary>
     public void RequestAllDecisions(ulong view, ulong position, Effects effects)
     {

@@ -4,15 +4,18 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>Validates a client's request before it enters the total order, where it would reach all nodes.</summary>
+/// <summary>
+/// Validates a client's request to a process group. An invalid request must be refused locally, because once it is in
+/// the total order it reaches all nodes.
+/// </summary>
 internal static class GroupRequestValidator
 {
     /// <summary>Returns the request with its node names resolved into its rules; null if it is invalid.</summary>
     public static JoinGroup? ResolveJoin(JoinGroup join, ClusterConfiguration configuration)
     {
-        // A client may give voters and quorum sets as node sets in the rules, or by names. The two are combined.
-        // A quorum set is a set of nodes that has quorum when each of them has a member. The names have the form
-        // "a,b;a,c", and Rules.Own holds the sets of the rules.
+        // A client may give voters and quorum sets in the rules (Rules.Voters and Rules.Own), by node names
+        // (join.Voters and join.Sets, as in "a,b;a,c"), or both ways. They are merged here. A quorum set is a set of
+        // nodes that has quorum when each of these nodes has a member of the group.
         if (ParseNodeNames(join.Voters, configuration) is not { } voters) return null;
         var sets = new List<NodeSet>(join.Rules.Own?.Sets ?? []);
         foreach (var names in join.Sets.Split(';', StringSplitOptions.RemoveEmptyEntries))
@@ -30,7 +33,8 @@ internal static class GroupRequestValidator
         // Sort the sets, so that clients that list the same sets in another order get equal rules.
         var quorumSets = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);
         var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = quorumSets };
-        // Rules that refer to quorum, and name no quorum rule of their own, use the cluster's quorum.
+        // If the rules need a quorum but name no quorum rule, use the cluster's quorum. IsPrimaryOnly means that every
+        // message needs quorum.
         var refersToQuorum = rules.NeedsCluster || rules.IsPrimaryOnly;
         if (rules.Quorum == GroupQuorumRule.None && refersToQuorum)
             rules = rules with { Quorum = GroupQuorumRule.Cluster };

@@ -59,7 +59,10 @@ public sealed partial record GroupChanged(
 /// <summary>A member of a group, as reported to clients.</summary>
 /// <param name="Id">The member's id, unique for the lifetime of the cluster.</param>
 /// <param name="Text">The text that describes the member.</param>
-/// <param name="WasThere">The member did not join just now, but this node had no contact with its node.</param>
+/// <param name="WasThere">
+/// The member has not just joined: it was already in the group when this client joined, was in another partition, or
+/// has only changed its text.
+/// </param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly partial record struct MemberJoined(
@@ -86,9 +89,9 @@ public enum GoneReason
 }
 
 /// <summary>
-/// Reports that a view ends with the loss of nodes (the transitional signal of extended virtual synchrony). The lost
-/// nodes may lack the messages of that view that follow, even safe ones. It is sent before any such message, and before
-/// the members on the lost nodes are reported gone.
+/// Reports that a view ends with the loss of nodes (the transitional signal of extended virtual synchrony). Messages of
+/// that view may still follow, but the lost nodes may not have received them, even if they were sent as safe. This
+/// report precedes all such messages, and the report that the members on the lost nodes are gone.
 /// </summary>
 /// <param name="Together">
 /// The nodes that continue with this one. All of them deliver the same items of that view.
@@ -189,12 +192,12 @@ public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 /// A client sends messages to a group. The request is answered once this node has them in the total order.
 /// </summary>
 /// <param name="Member">
-/// The number of the open call by which this client joined or listens to the group, or zero.
+/// The call number of the client's open <see cref="JoinGroup"/> request; zero if it has neither joined nor listens.
 /// </param>
 /// <param name="IsSafe">No client receives it before all nodes of the view have it.</param>
 /// <param name="IsPart">
-/// The last of the messages is incomplete, and continues in the next request. That needs <c>Member</c>. A long message
-/// succeeds only if each of its parts does.
+/// The last of the messages is incomplete, and continues in the next request. This requires a nonzero <c>Member</c>. A
+/// message that is sent in parts (a "long message") succeeds only if each of its parts does.
 /// </param>
 /// <param name="NeedsQuorum">It is sent only while the group has quorum.</param>
 /// <param name="Once">

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The rules of a group, set by its first member. A client that specifies different rules cannot join; one that
-/// specifies none accepts them.
+/// The rules of a process group, set by its first member. Here a member is a client that has joined the group. A client
+/// that specifies different rules cannot join, and a client that specifies none accepts the group's rules.
 /// </summary>
 /// <param name="IsClosed">Only members may send.</param>
 /// <param name="AsksMembers">A client joins only when a member lets it in.</param>

@@ -3,13 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Validates the send requests of this node's clients, and turns them into items (paper 4.3.3). A long message is
-/// limited in both size and time, because every receiver buffers its parts, and new members wait for its end.
+/// Validates the requests of this node's clients to send to a process group, and queues them as items of the total
+/// order (paper 4.3.3). A long message is limited in both size and time, because every receiver buffers its parts, and
+/// new members wait for its end.
 /// </summary>
 /// <remarks>
 /// A long message is sent in parts, over several requests. <c>IsPart</c> means that more of the message follows, and
 /// <c>IsRest</c> that an earlier part has come. The rule <c>IsPrimaryOnly</c> makes every message of a group need
-/// quorum. A client's subscription has the member list once its own join has been delivered.
+/// quorum. A subscription is a client's connection to a group, and <c>HasMemberList</c> means that its join is
+/// complete.
 /// </remarks>
 internal sealed class GroupSenders(
     GroupTable table, SubscriptionList subscriptions, OutgoingItemQueue outgoing, GroupQuorumTracker quorum)
@@ -177,8 +179,8 @@ internal sealed class GroupSenders(
         if (subscription?.LongMessageRefusal is { } refusal) return refusal;
         // The previous part failed after it was accepted, so no client will receive this message.
         if (subscription?.UnfinishedMessage?.Last.Outcome is { } failed and not GroupOutcome.Done) return failed;
-        // A part of a long message needs an open subscription. So does a request that names the call by which its
-        // client joined (Member), because it may carry the last part.
+        // Every part of a long message needs an open subscription. A request with a nonzero Member claims to have one,
+        // and may carry the last part, so it is refused too if the subscription is gone.
         var lacksSubscription = subscription is null && (request.IsPart || request.Member > 0);
         if (request.Group == "" || request.Messages.Count == 0 || lacksSubscription) return GroupOutcome.Invalid;
         var hasIdempotencyKey = request.Once != "";

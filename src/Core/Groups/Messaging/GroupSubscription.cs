@@ -79,13 +79,14 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     public GroupOutcome? LongMessageRefusal { get; set; }
 
     /// <summary>
-    /// The clients that were in the middle of a long message when this one joined. It does not receive those messages.
+    /// The senders that were in the middle of a long message (one sent in several parts) when this client joined. This
+    /// client has missed the beginning of those messages, and so does not receive the rest.
     /// </summary>
     public SortedSet<ProgramCall> SendersOfMissedMessages { get; } = [];
 
     /// <summary>
-    /// The member that was asked to give this client the group's shared state. Null if none was asked yet. The default
-    /// value means that no member had the state, and the client has asked to go on without it.
+    /// The member that was asked to give this client the group's shared state. Null if none was asked yet. The value
+    /// <c>default(ProgramCall)</c> means that no member had the state, and the client has asked to go on without it.
     /// </summary>
     public ProgramCall? RequestedDonor { get; set; }
 
@@ -212,8 +213,8 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
 
     /// <summary>Sends the held answers. A loss of quorum is moved ahead of the first message.</summary>
     /// <param name="isQuorate">
-    /// Whether the group has quorum now. If not, and the held answers lack that report, it is added. That happens to a
-    /// member that was expelled before the quorum was decided.
+    /// Whether the group has quorum now. If it has none and no held answer says so, such an answer is added. This is
+    /// the case for a member that was expelled before the quorum was decided.
     /// </param>
     public void ReleaseAnswers(bool isQuorate, Effects effects)
     {
