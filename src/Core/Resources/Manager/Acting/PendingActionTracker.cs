@@ -8,10 +8,13 @@ namespace Ocf.Resources;
 /// resource on each node, and it is resent at a fixed interval until the node accepts it.
 /// </summary>
 /// <remarks>
+/// The "head" of a view (<c>IsHead</c>) is the member to which the other members report.
+/// <para>
 /// This folder carries out the actions of a plan. <c>PendingActionTracker</c> sends and tracks them within the
 /// <c>ActionLimits</c>, and <c>ResendTimer</c> times the retries. <c>CloneNotificationRounds</c> surrounds them with
 /// clone notifications, and <c>ResourceHistory</c> publishes them. <c>LostNodeTracker</c> remembers what absent nodes
 /// may still run.
+/// </para>
 /// </remarks>
 internal sealed class PendingActionTracker
 {

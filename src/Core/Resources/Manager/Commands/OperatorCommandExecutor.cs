@@ -7,14 +7,14 @@ namespace Ocf.Resources;
 /// once no crash can undo it. That node may then ask to be notified when the cluster has settled.
 /// </summary>
 /// <remarks>
-/// There are two kinds of command. A decision, such as standby, changes the replicated operator state. A command such
-/// as a restart or a cleanup is sent to the members instead. The steps are:
+/// There are two kinds of command. A decision, such as standby, changes the replicated operator state. A member
+/// request, such as a restart or a cleanup, is sent to the members instead. The steps are:
 /// 1. <see cref="TryAccept"/> recognises repetitions, and executes a new command.
-/// 2. <see cref="OnReport"/> notes which members have applied a command of the second kind.
+/// 2. <see cref="OnReport"/> notes which members have applied a member request.
 /// 3. <see cref="ConfirmDurable"/> stores its idempotency key (<c>Once</c>, empty for none), and confirms the command.
 /// <para>
-/// The key of a command of the second kind is stored only after the members have received the command. A key that was
-/// stored earlier could outlive the command, and the next coordinator would confirm what no node has done.
+/// The key of a member request is stored only after the members have applied the request. If the key were stored first
+/// and the coordinator crashed, the next coordinator would find the key, and confirm a command that no node has run.
 /// </para>
 /// </remarks>
 /// <param name="replicateState">Persists and replicates the newest operator state.</param>
@@ -51,15 +51,16 @@ internal sealed class OperatorCommandExecutor(
     }
 
     /// <summary>
-    /// Drops the commands about deleted resources, on which no member will report. Their senders give them up by
-    /// themselves.
+    /// Drops the commands about deleted resources, because no member will report on those resources. The nodes that
+    /// forwarded the commands notice the deletion too, and answer their clients.
     /// </summary>
     public void DropCommandsForDeleted() =>
         _unconfirmed.RemoveAll(
             each => !each.AwaitedMembers.IsEmpty && view.Configuration.FindResource(each.Subject) < 0);
 
     /// <summary>
-    /// Whether this node is leaving and has stopped everything, so that a peer may already consider it off.
+    /// Whether this node is leaving and has stopped everything, so that the other node of a two-node cluster may
+    /// already consider it off.
     /// </summary>
     private bool MayCountAsOff => reports.Leaving.Contains(view.Self) && view.Configuration.Resources
         .All(each => reports.Table.In(each.Index, ResourceState.Stopped).Contains(view.Self));
@@ -94,14 +95,15 @@ internal sealed class OperatorCommandExecutor(
         }
 
         var shouldExecute = isNew && !hasKnownKey;
+        // A command with a key must wait until this node knows all earlier keys, or it might run twice.
         if (shouldExecute && request.Once != "" && !decisions.TryEnsureAllKeysKnown(MayCountAsOff, effects))
             return false;
         // The operator state has a size limit. The sender found room for this command, but others have used it since.
         if (shouldExecute && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
         if (isNew) _acceptedUpTo[from.Index] = request.Id;
-        // A move may end here with a refusal, or with "" if it is already in effect. That outcome is sent reliably, so
-        // it arrives before the confirmation that a resent copy of the request would get.
+        // A move that is refused, or is already in effect, is not executed. Its outcome is sent reliably, so the
+        // outcome arrives before the confirmation that a resent copy of the request would get.
         if (shouldExecute && request.IsMove && admitMove(request, effects) is { } refusal)
             effects.Send(from, new MoveOutcome(view.Id, request.Id, refusal));
         else changesState = Execute(from, request, shouldExecute, original, effects);
@@ -135,9 +137,10 @@ internal sealed class OperatorCommandExecutor(
         Invariant.That(!changesState || request.Once == "" || decisions.HasAcceptedKey(request.Once));
         // A resent command is already queued.
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return changesState;
-        // A repetition waits for the same members as the original.
-        var awaitedMembers =
-            shouldExecute && !isStoredInState ? FindMembersToAwait() : original?.AwaitedMembers ?? NodeSet.Empty;
+        // A new member request waits for the members that must apply it. A duplicate waits for the same members as the
+        // original command.
+        var isNewMemberRequest = shouldExecute && !isStoredInState;
+        var awaitedMembers = isNewMemberRequest ? FindMembersToAwait() : original?.AwaitedMembers ?? NodeSet.Empty;
         // Members apply requests in order, so it is enough to wait for the last one.
         var subject = resources is [.., var last] ? last.Id : request.Subject;
         _unconfirmed.Add(new UnconfirmedCommand(from, request.Id, subject, request.Action)
@@ -156,6 +159,7 @@ internal sealed class OperatorCommandExecutor(
         {
             OperatorAction.Restart => reports.Table.RunningOn(resources[0].Index) & view.Members,
             OperatorAction.Refresh or OperatorAction.Reload => view.Members,
+            // A cleanup waits for the members on which one of the resources has failed.
             _ => resources.Aggregate(NodeSet.Empty, (all, each) => all | reports.Table.FailedOn(each.Index)),
         };
     }

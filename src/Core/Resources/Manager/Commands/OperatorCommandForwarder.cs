@@ -97,7 +97,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         _waiting.Add(waiting);
         Invariant.That(_waiting.Count <= OperatorCommand.MaxWaiting);
         effects.After(command.Patience, new CommandOverdue(waiting.Id));
-        // A wait-only command has no action to send. Forwarding all commands also asks to be notified of the settling.
+        // A wait-only command has no action to send. The overload for all commands asks the coordinator to report when
+        // the cluster has settled, which is what this command waits for.
         if (command.IsWaitOnly) Forward(effects);
         else Forward(waiting, effects);
         ArmResendTimer(effects);
@@ -155,15 +156,19 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         confirmed.IsConfirmed = true;
         // The state that the coordinator found may be the result of this same command in an earlier view.
         confirmed.WasAlreadyInEffect = done.WasSoAlready && confirmed.FirstSentIn == done.View;
-        // A veto of a leave is a refusal. For any other command it means that the coordinator cannot determine whether
-        // an earlier attempt was carried out. Without IsToBeCarriedOut, the client waits only for the confirmation.
         if (done.Veto != "")
-            Complete(
-                confirmed, confirmed.IsLeave ? OperatorOutcome.Refused : OperatorOutcome.Unknown, done.Veto, effects);
-        else if (!confirmed.Command.IsToBeCarriedOut) Complete(confirmed, OperatorOutcome.Done, reason: "", effects);
-        else if (confirmed.IsCheckedMove) Forward(confirmed, effects);
-        else if (!confirmed.IsLeave)
-            effects.Send(view.Coordinator, new ClusterSettledWanted(view.Id));
+        {
+            // A veto of a leave is a refusal. For any other command it means that the coordinator cannot determine
+            // whether an earlier attempt was carried out.
+            var outcome = confirmed.IsLeave ? OperatorOutcome.Refused : OperatorOutcome.Unknown;
+            Complete(confirmed, outcome, done.Veto, effects);
+            return;
+        }
+
+        var awaitsOnlyConfirmation = !confirmed.Command.IsToBeCarriedOut;
+        if (awaitsOnlyConfirmation) Complete(confirmed, OperatorOutcome.Done, reason: "", effects);
+        else if (confirmed.IsCheckedMove) Forward(confirmed, effects); // Asks for the outcome of the move.
+        else if (!confirmed.IsLeave) effects.Send(view.Coordinator, new ClusterSettledWanted(view.Id));
     }
 
     private void OnMoveOutcome(MoveOutcome outcome, Effects effects)
@@ -311,9 +316,10 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         Invariant.That(waiting.IsLeave);
         var node = waiting.Command.Node;
         var incarnation = view.Current?.IncarnationOf(node) ?? 0;
-        if (node != view.Self && incarnation == 0)
+        var isInView = incarnation != 0;
+        if (node != view.Self && !isInView)
         {
-            // The node is not in the view. The leave is complete once it is known to be off or to have detached.
+            // The leave is complete once the node is known to be off or to have detached.
             var isGone = (view.Standings.Current.Off | _detached).Contains(node);
             if (!isGone) return;
             waiting.WasAlreadyInEffect = !waiting.IsSent;
@@ -321,6 +327,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
             return;
         }
 
+        // A command that names no incarnation (zero) applies to the first incarnation that is seen in a view.
         if (waiting.Incarnation == 0) waiting.Incarnation = incarnation;
         if (waiting.Incarnation != incarnation) GiveUp(waiting, "that node has started again", effects);
         else if (!waiting.IsConfirmed) Send(node, waiting, effects);
@@ -337,7 +344,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         // State.Taken lists the idempotency keys that the cluster has accepted, the oldest first.
         if (command.Once != "")
             waiting.NewestKeyAtFirstSend ??= decisions.State.Taken is [.., var newest] ? newest : "";
-        // No coordinator would answer it otherwise.
+        // A coordinator would never answer a command that needs a subject and has none.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
         // The id of the preceding unconfirmed command, which the coordinator must accept first.
         var precedingId =
@@ -345,8 +352,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         var seconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
         var mayBeVetoed = waiting.IsLeave && !command.IsForced;
         var leaveSeconds = waiting.IsLeave ? seconds : 0;
-        // The cluster evicts keys oldest first. So a later coordinator that still has the key which was the newest at
-        // the first send cannot have evicted this command's own key.
+        // When resending in a later view, name the key that was the newest at the first send. The cluster evicts keys
+        // oldest first, so a coordinator that still has that key cannot have evicted this command's own key.
         var keyBefore = waiting.FirstSentIn == view.Id ? null : waiting.NewestKeyAtFirstSend;
         var lifetime = view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0;
         effects.Send(to, new OperatorRequest(

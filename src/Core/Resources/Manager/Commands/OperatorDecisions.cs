@@ -25,7 +25,8 @@ internal sealed class OperatorDecisions
     private readonly DecisionLog _log;
     private readonly OperatorStateAckTracker _acknowledgements;
 
-    // The keys of the restarts and similar commands that this node has executed. No later view can undo those.
+    // The idempotency keys of the restarts and similar commands that this node has executed. They are kept outside the
+    // state, because a later view may discard the uncommitted state but cannot undo a restart.
     private readonly Queue<string> _executedKeys = new();
 
     // The state in this node's own record, which protocol level 1 and remote nodes use instead of the log.
@@ -208,12 +209,19 @@ internal sealed class OperatorDecisions
     {
         var next = State.WithNextVersion(_view.Id.Packed, idempotencyKey: "")
             .WithOverride(groupOverride.WithoutSwitchover with { Moving = null });
-        Decide(hasSucceeded ? next : next.WithoutMoveOrBan(
-            groupOverride.Group, groupOverride.IsMovingAway ? groupOverride.Moving : null), effects);
+        if (!hasSucceeded)
+        {
+            // A move away from a node is stored as a ban on that node. Null selects the preferred node instead.
+            var bannedNode = groupOverride.IsMovingAway ? groupOverride.Moving : null;
+            next = next.WithoutMoveOrBan(groupOverride.Group, bannedNode);
+        }
+
+        Decide(next, effects);
     }
 
     /// <summary>
-    /// Like <see cref="IsDurable"/>, but also covers the decisions of earlier views. Queries the log if necessary.
+    /// Returns whether the log has committed the current state, including the decisions of earlier views. Asks the log
+    /// to catch up if necessary.
     /// </summary>
     public bool TryConfirm(Effects effects)
     {
@@ -223,14 +231,14 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>
-    /// Whether this node knows the idempotency keys of all confirmed commands. Absent nodes may have confirmed commands
-    /// that no member knows, if quorum does not need a majority: in a pair, where each half may have run alone, or
-    /// under special quorum rules. In those cases, unless all nodes are present, only a log that has caught up has all
-    /// keys. So the method asks the log to catch up, and returns false until it has.
+    /// Returns whether this node knows the idempotency keys of all confirmed commands. Normally it does, because any
+    /// two quorums share a node. But absent nodes may have confirmed commands that no member knows: in a two-node
+    /// cluster, where each node may have run alone, or under special quorum rules. In those cases, unless all nodes are
+    /// present, the method asks the log to catch up, and returns false until it has.
     /// </summary>
     /// <param name="mayCountAsOff">
     /// This node has almost finished leaving. Its peer may then confirm commands alone, even in a pair without fencing
-    /// (a-half-that-has-left-repeats-no-command).
+    /// (scenario <c>a-half-that-has-left-repeats-no-command</c>).
     /// </param>
     public bool TryEnsureAllKeysKnown(bool mayCountAsOff, Effects effects)
     {
@@ -306,8 +314,8 @@ internal sealed class OperatorDecisions
         Invariant.That(_view.IsHead);
         if (_view.IsCoordinator && State.Epoch > 0 && State.PruneOrNull(_view.Configuration) is { } pruned)
             Decide(pruned.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
-        // Followed is the last configuration revision whose renames a state includes. Applying renames has changed the
-        // state without giving it a new version, so give it one now, or it would never be written.
+        // Followed is the last configuration revision whose renames a state includes. ApplyRegroupings changes the
+        // state without giving it a new version. Give it a new version now, or the state would never be written.
         else if (_view.IsCoordinator && State.Followed > StoredState.Followed && !State.IsNewerThan(StoredState))
             Decide(State.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
         if (_acknowledgements.IsProtocolLevelOne)
@@ -393,8 +401,8 @@ internal sealed class OperatorDecisions
         Invariant.That(_view.Configuration.AllNodes.Contains(_view.Self));
         var isUnderMaintenance =
             _view.Configuration.Properties.MaintenanceMode || State.Maintenance.Contains(_view.Self);
-        // Report only changes: the executor waits for the write that caused an event, which would delay every move
-        // (a-move-waits-for-the-disk-of-the-coordinator-only).
+        // Report only changes. The executor waits until the write that caused an event is durable, so a needless event
+        // would delay every move (scenario a-move-waits-for-the-disk-of-the-coordinator-only).
         var isUnchanged = isUnderMaintenance == _managementState.IsUnderMaintenance
             && _isManaged.SequenceEqual(_managementState.IsManaged)
             && State.Maintenance == _managementState.Maintenance;

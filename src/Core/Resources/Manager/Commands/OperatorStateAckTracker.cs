@@ -13,7 +13,9 @@ public sealed partial record OperatorStateChosen(ViewId View, OperatorState Stat
     internal override bool IsPlausible => State.IsPlausible;
 }
 
-/// <summary>Confirms that the sender has persisted the operator state with this number.</summary>
+/// <summary>
+/// Confirms that the sender has persisted the operator state whose version is (<c>Epoch</c>, <c>Change</c>).
+/// </summary>
 [Wire(7, 8)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record OperatorStateKept(ViewId View, ulong Epoch, ulong Change) : Message
@@ -23,13 +25,13 @@ public sealed partial record OperatorStateKept(ViewId View, ulong Epoch, ulong C
 
 /// <summary>
 /// Tracks which members have stored the operator state, for the two cases in which a commit in the log is not enough.
-/// Protocol level 1 has no replicated state, so every member needs an <see cref="OperatorRecord"/>. And every member
-/// must know what is unmanaged or under maintenance, or it would stop those resources when the operator pulls its
-/// cable.
+/// 1. Protocol level 1 has no replicated state, so every member needs an <see cref="OperatorRecord"/> on its own disk.
+/// 2. The state makes something unmanaged, or puts a node under maintenance. A member that did not know this would stop
+/// the affected resources if the operator then disconnected it from the cluster.
 /// </summary>
 internal sealed class OperatorStateAckTracker(ManagerView view)
 {
-    // On the coordinator: the number of the state that each member is known to hold.
+    // By node index, on the coordinator: the version of the state that the member is known to hold.
     private (ulong, ulong)?[] _acknowledgedNumbers = new (ulong, ulong)?[view.Configuration.Nodes.Count];
 
     public bool IsProtocolLevelOne => view.Current is { Level: < FeatureLevel.ReplicatedState };

@@ -11,8 +11,9 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
 {
-    // These three fields are used only when this node is not the head of the view, which is the member that
-    // coordinates if the view is quorate. They hold the reports requested here, and what was computed from them.
+    // The "head" of a view is the member to which all others report. It is the coordinator if the view has quorum.
+    // These three fields are used only when this node is not the head. They hold the reports that this node has
+    // requested, and what was computed from them.
     private readonly MemberReports _requestedReports = new(view);
     private Plan? _plan;
     private ActionLimits? _limits;
@@ -140,8 +141,8 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     }
 
     /// <summary>
-    /// Like <see cref="ExplainNotRunning"/>, but empty for a group that should be stopped, and not empty for one that
-    /// does not run where it was moved.
+    /// Explains why the group is not as the operator wants it: it does not run, or does not run on the node to which it
+    /// was moved. Empty if it runs as wanted, or is disabled.
     /// </summary>
     public string ExplainDeviation(ResourceGroup group)
     {
@@ -180,14 +181,18 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         var situation = coordinator.BuildSituation(Reports);
         var limits =
             view.IsCoordinator ? coordinator.Actions.Limits : _limits ??= ActionLimits.FromSituation(situation);
-        // Expect is the first step of a live migration, so the text calls it "migration".
         foreach (var action in Plan.Scheduled?.GetDueActions(group) ?? [])
-            if (situation.UnderWay(action.Resource, action.Node) is null
-                && limits.FindReachedLimit(action, update: null) is { } limit)
-                return $"the {(action.Action == AgentAction.Expect ? "migration" : action.Action.Word())} of "
-                    + $"{cluster.Resources[action.Resource].Id} on {cluster.NameOf(action.Node)} waits for "
-                    + $"other actions: "
-                    + $"{limit} is reached";
+        {
+            var isInProgress = situation.UnderWay(action.Resource, action.Node) is not null;
+            if (isInProgress || limits.FindReachedLimit(action, update: null) is not { } limit) continue;
+            // Expect is the first step of a live migration, so the text calls it "migration".
+            var actionName = action.Action == AgentAction.Expect ? "migration" : action.Action.Word();
+            return $"the {actionName} of "
+                + $"{cluster.Resources[action.Resource].Id} on {cluster.NameOf(action.Node)} waits for "
+                + $"other actions: "
+                + $"{limit} is reached";
+        }
+
         return null;
     }
 

@@ -95,10 +95,10 @@ internal sealed class Coordinator
     public DegradedNodes? DegradedNodes =>
         field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
-    /// <inheritdoc cref="NodesDraining"/>
+    /// <summary>The nodes that are being removed from the cluster. The planner treats them as in standby.</summary>
     public NodeSet DrainingNodes { get => field & Configuration.AllNodes; set; }
 
-    /// <inheritdoc cref="LaggingNodesChanged"/>
+    /// <summary>The nodes that cannot apply the newest revision, so that resources prefer other nodes.</summary>
     public NodeSet LaggingNodes { get => field & Configuration.AllNodes; set; }
 
     /// <summary>This node's own leave or detach.</summary>
@@ -150,8 +150,8 @@ internal sealed class Coordinator
 
     public void OnReconfigured(ClusterConfiguration previous, Reconfigured changed, Effects effects)
     {
-        // Keep the stop order of the last settled configuration. The coordinator carries it over several changes. The
-        // other nodes never see the cluster settle, so they keep only the order from before this change.
+        // Keep the stop order of the last settled configuration. The coordinator carries that order over several
+        // changes. The other nodes never see the cluster settle, so they keep only the order from before this change.
         var unsettled = _view.IsCoordinator ? _previousOrder : null;
         _previousOrder = unsettled?.WithConfiguration(Configuration) ?? new PreviousOrder(previous, Configuration);
         RequestAllReportsAgain(previous, effects);
@@ -287,8 +287,9 @@ internal sealed class Coordinator
 
     public void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
     {
-        // A fresh request is for this view, and its idempotency key (Once) is not known yet. A fresh cleanup or refresh
-        // first releases the resource's placement lock. The sender then repeats the request, and it is accepted.
+        // A "fresh" request is for this view, and its idempotency key (Once) is not known yet. If it is a cleanup or a
+        // refresh of a resource with a placement lock, only the lock is released now. The sender then repeats the
+        // request, and the repetition is accepted.
         var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasAcceptedKey(request.Once);
         if (isFresh && Locks.TryReleaseFor(request, effects)) return;
         if (!Requests.TryAccept(from, request, effects, out var changesState)) return;
@@ -377,8 +378,9 @@ internal sealed class Coordinator
         if (Reports.AreComplete) Reprobes.ApplyOperatorState(_decisions.State, effects);
         if (Reprobes.IsInProgress) _resendTimer.Arm(effects);
         // A member can rejoin after it was fenced from its storage, with stale instances of resources that now run
-        // elsewhere. The report of a member that is unaware of its fencing does not count. The instances on a member
-        // that is only suspected of it are marked as failed, so that their successors keep running.
+        // elsewhere. If the member does not know yet that it was fenced ("unaware"), its report is ignored. If the
+        // member only may have been fenced ("suspected"), its instances are marked as failed, so that the instances
+        // that replaced them keep running.
         var (unaware, suspected) = _fencing.Members;
         for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i, suspected);
         var situation = BuildSituation(Reports) with { Reported = Reports.Reported - unaware };

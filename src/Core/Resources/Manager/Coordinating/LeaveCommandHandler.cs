@@ -9,14 +9,14 @@ namespace Ocf.Resources;
 /// </summary>
 /// <remarks>
 /// A leave begins by raising <see cref="LeaveProposed"/>, and <see cref="OnClientsDecided"/> receives the result.
-/// <c>Departure.Restarts</c> says whether the daemon begins a new incarnation after the leave instead of exiting, as it
-/// does if it leaves only because the quorum ends or its disk is full. A leave by command always wins over that.
-/// <see cref="LeaveWithoutVeto"/> clears the flag, so its callers compute the value first and set it afterwards.
+/// <c>Departure.Restarts</c> says whether the daemon begins a new incarnation after the leave, instead of exiting. The
+/// daemon restarts if it leaves only because the quorum ends or its disk is full. If an operator also asks it to leave,
+/// it exits. <see cref="LeaveWithoutVeto"/> clears the flag, so its callers compute the value first and set it later.
 /// </remarks>
 internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordinator)
 {
-    // The newest command of each sender, with its veto. A sender may resend a command while the veto is on its way.
-    // That copy must get the same veto, without a new consultation, because the operator has been shown a refusal.
+    // The newest leave command of each sender, with its veto. A sender may resend a command while the veto is on its
+    // way. The resent command must get the same veto, because the operator is about to be shown that refusal.
     private readonly List<Order> _commands = [];
 
     // True from the proposal to leave until the clients have decided.
@@ -37,12 +37,14 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
         if (request.Node != view.Self || request.View != view.Id) return;
         coordinator.Departure.Restarts = false;
         if (request.StopsCluster) coordinator.Departure.ClusterStopView = request.View;
+        // A cluster stop sends forced leave commands, which cannot be vetoed.
         IsAwaitedByLowerNode |= !request.MayBeVetoed && from.Index < view.Self.Index;
         // Drop the commands of earlier views, and this sender's older command.
         _commands.RemoveAll(each => each.View != view.Id || (each.From == from && each.Id < request.Id));
         var existing = _commands.Find(each => each.From == from);
         // Repeat the veto that this command has already received, if any. An empty veto means consent.
-        var veto = request.MayBeVetoed && !coordinator.Departure.IsLeaving ? existing?.Veto ?? "" : "";
+        var canBeVetoed = request.MayBeVetoed && !coordinator.Departure.IsLeaving;
+        var veto = canBeVetoed ? existing?.Veto ?? "" : "";
         // Answer at once if the outcome is known: the command was vetoed, or this node is already leaving.
         if (veto != "" || coordinator.Departure.IsLeaving)
         {
