@@ -25,6 +25,8 @@ internal enum ReasonKind : byte
     // The current situation does not allow the resource there.
     ZoneQuorum,
     OperatorBan,
+
+    /// <summary>A setting keeps the resource stopped, such as <c>shutdown-lock</c>. The subject names it.</summary>
     Setting,
     InstanceLimit,
     Ticket,
@@ -38,14 +40,21 @@ internal enum ReasonKind : byte
     Maintenance,
 
     // Other resources do not allow the resource there.
+    /// <summary>The node has a blocked or unmanaged resource that this one must avoid.</summary>
     Rival,
     Migration,
     Colocation,
+
+    /// <summary>The node is kept for another resource, which this one would otherwise displace.</summary>
     LeftToRival,
     Capacity,
     Prerequisite,
     Cycle,
+
+    /// <summary>The rest of the resource's group or clone rules the node out.</summary>
     Sibling,
+
+    /// <summary>The node is ruled out so that another resource, the subject, can run.</summary>
     Reconsidered,
 
     // Reasons for steps only.
@@ -53,12 +62,18 @@ internal enum ReasonKind : byte
     Restart,
     Redefined,
     Disabled,
+
+    /// <summary>The resource has failed, and its <c>on-fail</c> is <c>stop</c>.</summary>
     KeptDown,
     RunsTwice,
     Leftover,
     Move,
+
+    /// <summary>The node is degraded, has a full disk, or was fenced repeatedly.</summary>
     Unsteady,
     BetterScore,
+
+    /// <summary>The clone has enough instances on other nodes.</summary>
     Surplus,
     NotPromotable,
     Dependency,
