@@ -17,6 +17,7 @@ public sealed class Codec : IMessageReader
     /// </exception>
     public Codec(IReadOnlyList<ComponentKind> kinds)
     {
+        // Each component owns a family: a range of FamilySize consecutive tags. The boot record belongs to the host.
         _formsByTag = new WireForm?[(kinds.Max(kind => kind.Family) + 1) * WireForm.FamilySize];
         _formsByTag[BootRecord.Wire.Tag] = BootRecord.Wire;
         foreach (var kind in kinds)

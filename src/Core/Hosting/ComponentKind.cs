@@ -9,8 +9,8 @@ namespace Ocf.Hosting;
 /// routing, tracing and names are derived from the list of kinds alone.
 /// </summary>
 /// <param name="Family">
-/// The number that the type tags of the component's messages and records begin with. The host uses 0, and plug-ins use
-/// <see cref="FirstPluginFamily"/> to <see cref="LastPluginFamily"/>.
+/// The number of the range of type tags that the component's messages and records use. The host uses 0, and plug-ins
+/// use <see cref="FirstPluginFamily"/> to <see cref="LastPluginFamily"/>.
 /// </param>
 public sealed record ComponentKind(string Role, string Name, int Family) : ComponentName(Role, Name)
 {
@@ -55,8 +55,8 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     public IReadOnlyList<Type> Commands { get; init; } = [];
 
     /// <summary>
-    /// Whether the component receives an event only once the event's cause is durable. Such a component writes nothing,
-    /// so what it sends never waits for a disk.
+    /// Whether the component receives an event only after the writes that caused the event are on disk. Such a
+    /// component writes nothing itself, so what it sends never waits for a disk.
     /// </summary>
     public bool HearsLate { get; init; }
 
@@ -70,8 +70,8 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     public bool IsOnlyForRemoteNodes { get; init; }
 
     /// <summary>
-    /// Returns a sentence that says why the component cannot run a configuration; null if it can. The first kind of a
-    /// role that can run it is the default.
+    /// Returns a sentence that says why the component cannot run a configuration; null if it can. Of the kinds that
+    /// have the same role, the first one that accepts the configuration is the default.
     /// </summary>
     public Func<ClusterConfiguration, string?> Refuses { get; init; } = _ => null;
 
@@ -98,7 +98,7 @@ public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configur
         get;
         internal set
         {
-            // Here field is still the previous configuration, so these are the nodes that are being removed.
+            // The backing field still holds the previous configuration, so the difference is the removed nodes.
             foreach (var node in field.AllNodes - value.AllNodes)
             {
                 _removedNodeNames ??= new string?[NodeSet.Capacity];

@@ -45,7 +45,8 @@ internal sealed record FileParsed(long Id, ParsedFile? File, IReadOnlyList<strin
 /// </summary>
 /// <param name="Resources">The resources whose agents validate the parameters.</param>
 /// <param name="Key">
-/// The index in <see cref="ParsedFile.KeyFiles"/> of a key in use, which peers must prove that they have.
+/// The index in <see cref="ParsedFile.KeyFiles"/> of a key that is in use. The peers must prove that they have that
+/// key.
 /// </param>
 internal sealed record InspectChange(long Id, IReadOnlyList<(Resource? Now, Resource Next)> Resources, int? Key)
     : ConfigurationCall(Id);
@@ -67,7 +68,7 @@ internal sealed record TryFile(long Id, string Text) : ConfigurationCall(Id);
 /// <param name="Key">A digest of the key in <c>key-file</c>.</param>
 internal sealed record FileTried(long Id, string Error = "", string Doubt = "", ulong Key = 0) : Reply(Id);
 
-/// <summary>Loads the keys of a revision and tries its addresses.</summary>
+/// <summary>Prepares to run a revision: loads its keys, and tests whether its network addresses can be used.</summary>
 /// <param name="IsLive">
 /// The revision is applied without a restart, so from now on the node sends with the key that remains valid.
 /// </param>
@@ -95,13 +96,14 @@ internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfigur
 internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
 
 /// <summary>
-/// Stores beside the cluster file which cluster and generation it belongs to. The next start reads that as
-/// <see cref="Started.Evidence"/>, even if the data directory is lost.
+/// Stores, beside the cluster file, which cluster and generation the file belongs to. The next start reads this record
+/// as <see cref="Started.Evidence"/>, even if the data directory is lost.
 /// </summary>
 internal sealed record KeepEvidence(long Id, Evidence Evidence) : ConfigurationCall(Id)
 {
     /// <summary>
-    /// Whether to first unmark the cluster file as a revision, after which the environment starts a new incarnation.
+    /// Whether the environment first removes the mark that identifies the cluster file as a revision. It then starts a
+    /// new incarnation.
     /// </summary>
     public bool DropsRevision { get; init; }
 }

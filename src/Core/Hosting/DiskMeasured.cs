@@ -23,17 +23,23 @@ internal enum DiskLevel
 /// <param name="HasReserve">At least half of the store's reserve is left.</param>
 internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long FreeFiles, bool HasReserve) : Event
 {
-    /// <summary>The space that the store preallocates ahead of its journal, unless the file system is small.</summary>
+    /// <summary>
+    /// The size of the store's reserve: the space that it preallocates ahead of its journal, unless the file system is
+    /// small.
+    /// </summary>
     public const long ReserveBytes = 8 << 20;
 
     /// <summary>The interval between measurements.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>Whether the disk counts as roomy, whatever its previous level was.</summary>
-    public bool IsRoomy => GetLevel(DiskLevel.Full) == DiskLevel.Roomy;
+    /// <summary>
+    /// Whether the disk counts as roomy, whatever its previous level was. Assuming that it was full gives the strictest
+    /// thresholds.
+    /// </summary>
+    public bool IsRoomy => GetLevel(previousLevel: DiskLevel.Full) == DiskLevel.Roomy;
 
     /// <summary>Whether a node that left for lack of space may start its next incarnation.</summary>
-    public bool AllowsReturn => GetLevel(DiskLevel.Full) != DiskLevel.Full;
+    public bool AllowsReturn => GetLevel(previousLevel: DiskLevel.Full) != DiskLevel.Full;
 
     /// <summary>
     /// Returns the disk's level, given the previous one. A level is left only well above its threshold (hysteresis), so
@@ -47,8 +53,8 @@ internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long
         var fullFiles = fullFactor * Math.Min(Files / 64, 64);
         if (!HasReserve || HasLessFreeThan(fullBytes, fullFiles)) return DiskLevel.Full;
 
-        // The threshold of Low is a tenth of the disk, at most 2 GiB or 10,000 inodes. Leaving Low takes a quarter
-        // more.
+        // The threshold of Low is a tenth of the disk, at most 2 GiB or 10,000 inodes. Leaving Low takes 5/4 of that,
+        // so the factor is counted in quarters.
         var lowQuarters = previousLevel == DiskLevel.Roomy ? 4 : 5;
         var lowBytes = lowQuarters * Math.Min(Bytes / 10, 2L << 30) / 4;
         var lowFiles = lowQuarters * Math.Min(Files / 10, 10_000) / 4;

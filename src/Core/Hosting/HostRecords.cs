@@ -11,7 +11,8 @@ namespace Ocf.Hosting;
 /// <param name="Members">The names of all configured nodes, by node number; empty for an unused number.</param>
 /// <param name="HadOtherNodes">The set of configured nodes has changed since this store was created.</param>
 /// <param name="FirstLife">
-/// The incarnation in which this store was created, or in which it reached protocol level 2.
+/// The first incarnation on this store. For a store that was created below protocol level 2, which lacks this field, it
+/// is the incarnation in which the store reached level 2.
 /// </param>
 [Wire(0, 32)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -20,8 +21,8 @@ public sealed partial record BootRecord(
     [Since(2)] bool HadOtherNodes = false, [Since(2)] ulong FirstLife = 0) : Record;
 
 /// <summary>
-/// The generation of the next incarnation. Once a component has written this record, the host steps no other component,
-/// so that nothing acts for the previous generation while the write is under way.
+/// The generation in which the node's next incarnation will run. Once a component has written this record, the host
+/// runs no other component, so that nothing acts for the previous generation while the write is under way.
 /// </summary>
 [Wire(40, 33), Since(FeatureLevel.Generations)]
 internal sealed partial record GenerationRecord(ClusterGeneration Generation) : Record, ILevelRecord
@@ -36,7 +37,10 @@ internal sealed partial record GenerationRecord(ClusterGeneration Generation) : 
 [Wire(10, 37), Since(FeatureLevel.Identity)]
 internal sealed partial record IdentityRecord(ClusterIdentity Cluster) : Record;
 
-/// <summary>Records that the node stands down, because the nodes <c>To</c> have served an unrelated history.</summary>
+/// <summary>
+/// Records that this node stands down, because other nodes have served an unrelated history. <c>To</c> is the set of
+/// those nodes.
+/// </summary>
 /// <param name="Generation">The node's generation when it wrote this. The record is ignored in any other.</param>
 [Wire(40, 34), Since(FeatureLevel.Identity)]
 internal sealed partial record YieldRecord(ulong Generation, NodeSet To) : Record;

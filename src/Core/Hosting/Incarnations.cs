@@ -9,7 +9,8 @@ namespace Ocf.Hosting;
 internal static class Incarnations
 {
     /// <summary>
-    /// The highest number that a peer may report. The limit exists because a quorum disk shifts the number by 24 bits.
+    /// The highest number that a peer may report. The limit exists because a quorum disk stores the number shifted left
+    /// by 24 bits, which must fit in 64 bits.
     /// </summary>
     public const long MaxReported = 1L << 39;
 
@@ -33,14 +34,17 @@ internal static class Incarnations
     /// Returns the number that the wall clock suggests: the count of <see cref="ClockUnit"/>s since 2020, at least 1.
     /// </summary>
     /// <param name="unixMilliseconds">The wall clock in milliseconds since 1970.</param>
-    public static ulong FromWallClock(long unixMilliseconds) =>
-        (ulong)Math.Clamp((unixMilliseconds - Year2020UnixMilliseconds)
-            / (ClockUnit.Ticks / TimeSpan.TicksPerMillisecond), 1, MaxReported / 2);
+    public static ulong FromWallClock(long unixMilliseconds)
+    {
+        var millisecondsPerUnit = ClockUnit.Ticks / TimeSpan.TicksPerMillisecond;
+        var unitsSince2020 = (unixMilliseconds - Year2020UnixMilliseconds) / millisecondsPerUnit;
+        return (ulong)Math.Clamp(unitsSince2020, 1, MaxReported / 2);
+    }
 
     /// <summary>
     /// Returns the next incarnation number: the clock's value if that is high enough, and otherwise a random step above
-    /// the last. Without the randomness, a store that was rolled back to a snapshot would repeat the same numbers, and
-    /// no peer could distinguish its incarnations from the lost ones.
+    /// the last number. Without the randomness, a store that was rolled back to a snapshot would repeat the numbers
+    /// that it had used before the rollback, and peers could not tell the new incarnations from the old ones.
     /// </summary>
     /// <param name="last">The highest number that the store or a peer remembers.</param>
     /// <param name="clockGuess">

@@ -45,7 +45,10 @@ internal sealed record KeyCall(long Id, KeyStep Step) : ConfigurationCall(Id);
 /// <summary>The reply to <see cref="KeyCall"/>.</summary>
 internal sealed record KeyReply(long Id, KeyResult Result) : Reply(Id);
 
-/// <summary>Reads a key that the cluster has ceased to use, to keep it as a <see cref="RemovedNodeKey"/>.</summary>
+/// <summary>
+/// Reads a key that the cluster no longer uses. It is kept as a <see cref="RemovedNodeKey"/>, so that the members can
+/// still talk to a removed node that has only this key.
+/// </summary>
 internal sealed record ReadRetiredKey(long Id, string File) : ConfigurationCall(Id);
 
 /// <summary>The reply to <see cref="ReadRetiredKey"/>.</summary>

@@ -11,10 +11,10 @@ namespace Ocf.Hosting;
 /// would make it forget.
 /// </summary>
 /// <remarks>
-/// Dependencies are tracked exactly. Writes are numbered, and each event carries its cause: the number of the last
-/// write that it may reveal. A component inherits that dependency by receiving the event, and what it sends waits for
-/// that write and for its own. A component marked <see cref="ComponentKind.HearsLate"/>, such as liveness, receives an
-/// event only once its cause is durable, so a heartbeat never waits for a disk.
+/// Writes are numbered. Each event carries a "cause": the number of the last write on which its content may depend. A
+/// component that receives the event inherits this dependency. So what the component sends waits both for the causes
+/// of its events and for its own writes. A component marked <see cref="ComponentKind.HearsLate"/>, such as liveness,
+/// receives an event only once the event's cause is durable, so a heartbeat never waits for a disk.
 /// <para>
 /// There are three exceptions to the wait. An answer that only reports an observation never waits. Neither does an
 /// answer that revokes something, such as a lock. And a message or answer marked <c>MayOvertake</c> does not wait for
@@ -53,8 +53,8 @@ public sealed class NodeHost
     // By component: the last write that it depends on. What it sends waits for that write.
     private readonly long[] _requiredWrite;
 
-    // By component: the same, but without its own writes that may be overtaken. A message or answer that may overtake
-    // waits only for this write.
+    // By component: like _requiredWrite, but ignoring the component's own records that are marked MayBeOvertaken. A
+    // message or answer that is marked MayOvertake waits only for this write.
     private readonly long[] _requiredWriteIfOvertaking;
 
     // By component with HearsLate: the last write that any of its events has had to wait for.
@@ -346,18 +346,21 @@ public sealed class NodeHost
     }
 
     /// <summary>Passes one event to a component, and carries out the resulting effects.</summary>
-    /// <param name="cause">The last write that the event may reveal; zero for none.</param>
+    /// <param name="cause">The last write on which the event may depend; zero for none.</param>
     private void StepComponent(int component, NodeId from, Event @event, long cause)
     {
         if (!IsActive(component)) return;
-        // Refresh the date: components pair it with this step's instant, and earlier components may have taken seconds
-        // to start.
+
+        // Refresh the date in a Started event. A component assumes that the date matches the time of its step, and
+        // earlier components may have taken seconds to start.
         if (@event is Started { Date: not 0 } started) @event = started with { Date = _ports.Clock.Date };
         if (@event is HostedMessage hosted) @event = hosted with { Host = Facts };
         var input = new Input(_ports.Clock.Now, from, @event);
         Steps++;
         _observer?.OnStep(Self, component, input);
         if (@event is Started) _hasStarted[component] = true;
+
+        // The component inherits the event's dependency.
         if (cause > _requiredWrite[component]) _requiredWrite[component] = cause;
         if (cause > _requiredWriteIfOvertaking[component]) _requiredWriteIfOvertaking[component] = cause;
         if (from != Self && @event is Message { IsPlausible: false } implausible)
@@ -452,8 +455,12 @@ public sealed class NodeHost
 
     /// <summary>
     /// Holds an effect until a write is durable. Its age counts from when the disk went silent, not from now: since
-    /// then this node's messages have been held too, so it has had no replies, and its knowledge may be that old. If
-    /// the queue is full, a client's call is ended as lost, and any other effect halts the node.
+    /// Holds an effect until a write is durable. If the queue is full, a client's call is ended as lost, and any other
+    /// effect halts the node.
+    /// <para>
+    /// The effect's age counts from when the disk went silent, not from now. This node's messages have been held since
+    /// that moment, so it has had no replies, and the knowledge behind the effect may be that old.
+    /// </para>
     /// </summary>
     private void HoldEffect(int component, long awaitedWrite, in Effect effect)
     {
@@ -531,6 +538,6 @@ public sealed class NodeHost
         foreach (var subscriber in _routes.HearersOf(component, raised)) EnqueueEvent(subscriber, raised, cause);
     }
 
-    /// <summary>An event in the inbox. <c>Cause</c> is the last write that it may reveal.</summary>
+    /// <summary>An event in the inbox. <c>Cause</c> is the last write on which it may depend.</summary>
     private readonly record struct Pending(int Component, NodeId From, Event Event, long Cause);
 }

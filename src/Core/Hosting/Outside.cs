@@ -30,7 +30,10 @@ public enum PowerAction
     ReadSentence,
 }
 
-/// <summary>A fencing device's result. Only <see cref="Off"/> proves that a node is off.</summary>
+/// <summary>
+/// A fencing device's result. Only <see cref="Off"/> proves that a node is off. Despite its name, that value also
+/// reports the success of other actions.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum PowerOutcome
 {
@@ -63,11 +66,15 @@ public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, Pow
     /// </summary>
     public ulong Life { get; init; }
 
-    /// <summary>For <see cref="PowerAction.Off"/>: another device must keep the node off at the same time.</summary>
+    /// <summary>
+    /// For <see cref="PowerAction.Off"/>: the device shares its fencing level with another device, such as that of a
+    /// second power supply, and both must keep the node off at the same time.
+    /// </summary>
     public bool SharesLevel { get; init; }
 
     /// <summary>
-    /// For a watchdog: other nodes may already rely on it, so a failure to configure it must not stop it.
+    /// For a watchdog: it is already running, and other nodes may rely on it. So a failure to configure the watchdog
+    /// must not stop it.
     /// </summary>
     internal bool IsRunning { get; init; }
 }
@@ -88,8 +95,9 @@ public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : 
     public ulong Reader { get; init; }
 
     /// <summary>
-    /// The device cannot show the state of the node: its agent has no <c>status</c>, or has rebooted the node. So
-    /// <see cref="PowerOutcome.Off"/> is the confirmation, and <see cref="PowerOutcome.On"/> only says that it works.
+    /// The device cannot show the state of the node, because its agent has no <c>status</c> action or has rebooted the
+    /// node. Then <see cref="PowerOutcome.Off"/> alone confirms the fencing, and <see cref="PowerOutcome.On"/> says
+    /// only that the device works.
     /// </summary>
     public bool IsStateless { get; init; }
 
@@ -170,8 +178,9 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
     public ulong Token { get; init; }
 
     /// <summary>
-    /// For a reload after changed parameters, the definition with which the instance runs. Unless the agent declares
-    /// all differing parameters reloadable, it is not run, and the answer is exit code 3.
+    /// For a reload after changed parameters, the previous definition, with which the instance still runs. Unless the
+    /// agent declares all differing parameters reloadable, the agent is not run, and the answer is exit code 3
+    /// (unimplemented).
     /// </summary>
     public Resource? Former { get; init; }
 

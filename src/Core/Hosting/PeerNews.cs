@@ -48,7 +48,10 @@ public sealed partial record CloneTransition(
         _ => this,
     };
 
-    /// <summary>Returns the rest of the transition, once the action has succeeded on the nodes.</summary>
+    /// <summary>
+    /// Returns the rest of the transition, once the action has succeeded on the nodes. Every action but a stop leaves
+    /// these nodes active, and only a promotion leaves them promoted.
+    /// </summary>
     internal CloneTransition AfterCompleting(AgentAction action, NodeSet nodes) => WithoutAction(action, nodes) with
     {
         Active = action == AgentAction.Stop ? Active - nodes : Active | nodes,

@@ -6,7 +6,7 @@ namespace Ocf.Hosting;
 /// The node's side of one client connection (paper 3.3.2), in both simulation and production. It authorises and admits
 /// the client's requests, and queues its answers. Open calls and queued answers are both bounded, so the node never
 /// waits for a client: if the client reads too slowly, the call is lost and the client is notified. Each queued answer
-/// counts against a quota, which public names call a "room".
+/// counts against a quota.
 /// </summary>
 /// <remarks>
 /// A call is one request with all its answers, under a number that the client chooses. It stays open until its last
@@ -28,9 +28,9 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
 
     /// <summary>
     /// The most answers that may wait for all of a client's group memberships together, as a multiple of
-    /// <see cref="MaxWaiting"/>. Each membership also has its own quota of <see cref="MaxWaiting"/> answers, so that a
-    /// busy group does not cost the client its quiet groups. But all answers share one queue, so the answers of a
-    /// second busy group can pile up behind those of the first until they exceed their quota too.
+    /// <see cref="MaxWaiting"/>. Each membership also has its own quota (a "room") of <see cref="MaxWaiting"/> answers,
+    /// so that one busy group does not make the client lose its quiet groups. All answers still share one queue, so a
+    /// second busy group can exceed its quota while its answers wait behind those of the first.
     /// </summary>
     public const int OwnRooms = 32;
 
@@ -43,7 +43,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
 
     /// <summary>
     /// The group memberships of a read-only user share <see cref="MaxWaiting"/> answers. When these are used up, a
-    /// membership may still queue this many, until the total is twice as large.
+    /// membership with fewer queued answers than this may still add more, up to a total of twice <c>MaxWaiting</c>.
     /// </summary>
     private const int ReadOnlyReserve = MaxWaiting / OwnRooms;
 
@@ -208,7 +208,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private bool IsQuotaExhausted(Room quota)
     {
         if (quota == _commonQuota)
-            return quota.QueuedCount >= MaxWaiting + ExtraQuotaPerCall * Math.Max(0, _peakOpenCalls - MaxOpen);
+        {
+            var extraOpenCalls = Math.Max(0, _peakOpenCalls - MaxOpen);
+            return quota.QueuedCount >= MaxWaiting + ExtraQuotaPerCall * extraOpenCalls;
+        }
 
         // The other quotas belong to group memberships, which have a limit each and a combined limit.
         if (quota.QueuedCount >= MaxWaiting) return true;

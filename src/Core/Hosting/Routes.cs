@@ -9,7 +9,8 @@ namespace Ocf.Hosting;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Routes
 {
-    // Components are identified by their index in Kinds. By message family: the owning component, or -1.
+    // Components are identified by their index in Kinds. Each owns one family, which is a range of message and record
+    // tags. This array has the owning component of each family, or -1.
     private readonly int[] _ownerByFamily;
 
     // By component: the event types that it raises, with their subscribers.
@@ -126,11 +127,16 @@ public sealed class Routes
     }
 
     /// <summary>
-    /// Whether the event may lack a subscriber because a plug-in is loaded, which cannot name the internal events of
-    /// the component that it replaces.
+    /// Whether the event may lack a subscriber because a plug-in is loaded. The plug-in may have replaced the event's
+    /// only subscriber, and cannot subscribe to an event that is internal to this assembly.
     /// </summary>
-    private bool IsHiddenFromPlugIn(Type raised) => !raised.IsVisible && raised.Assembly == typeof(Routes).Assembly
-        && Kinds.Any(kind => kind.Create.Target?.GetType().Assembly != raised.Assembly);
+    private bool IsHiddenFromPlugIn(Type raised)
+    {
+        var isInternalEvent = !raised.IsVisible && raised.Assembly == typeof(Routes).Assembly;
+
+        // A kind is taken to be a plug-in if its factory comes from another assembly.
+        return isInternalEvent && Kinds.Any(kind => kind.Create.Target?.GetType().Assembly != raised.Assembly);
+    }
 
     /// <summary>An event type, and the indexes of the components that subscribe to it.</summary>
     private readonly record struct Route(Type Type, int[] Subscribers);

@@ -24,8 +24,12 @@ public sealed class Stack
             _standingProvider ??= _originalComponents[i] as IStanding;
         }
 
-        Components = replace is null ? _originalComponents : [.. _originalComponents.Select(
-            (original, index) => replace(routes.Kinds[index], original))];
+
+        Components = replace is null
+            ? _originalComponents
+            : [.. _originalComponents.Select((original, index) => replace(routes.Kinds[index], original))];
+
+        // On a remote node, placeholders stand in for the components that do not run there, so the indexes stay valid.
         if (context.IsRemote)
             Components = [.. Components.Select(
                 (component, i) => routes.Kinds[i].RunsOnRemoteNodes ? component : new AbsentComponent())];

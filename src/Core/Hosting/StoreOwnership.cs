@@ -21,8 +21,8 @@ internal static class StoreOwnership
     }
 
     /// <summary>
-    /// Builds the start event from a boot record. A store that began with incarnation 1 has number 0, which takes no
-    /// bytes in a message.
+    /// Builds the start event from a boot record. The store's number is its first incarnation minus one, so a store
+    /// that began with incarnation 1 has number 0, which takes no bytes in a message.
     /// </summary>
     public static Started CreateStartedEvent(BootRecord boot) =>
         new(boot.Incarnation, Records: []) { HadOtherNodes = boot.HadOtherNodes, Store = boot.FirstLife - 1 };
@@ -56,6 +56,8 @@ internal static class StoreOwnership
             return $"this store belongs to node {lastBoot.Members[lastBoot.Self.Index]}, not to "
                 + $"{configuration.NameOf(self)}: "
                 + "give each node a data directory of its own";
+
+        // Refuse the store if a node number has passed to a node with another name.
         foreach (var node in configuration.AllNodes)
         {
             var name = configuration.NameOf(node);
@@ -75,7 +77,8 @@ internal static class StoreOwnership
     {
         if (lastBoot is null || level < FeatureLevel.StoreNumbers) return incarnation;
 
-        // An incarnation that started below that level could not write the field, so this one does it on its behalf.
+        // FirstLife is zero if the last incarnation started below that level, where it could not write the field. That
+        // incarnation then counts as the first.
         return lastBoot.FirstLife > 0 ? lastBoot.FirstLife : lastBoot.Incarnation;
     }
 }

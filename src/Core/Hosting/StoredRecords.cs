@@ -68,6 +68,7 @@ public sealed class StoredRecords
             var entry = new Entry(change.Key.Key, bytes);
             if (first < end)
             {
+                // Overwrite the old version in place, and exclude it from the range that is removed below.
                 entries[first] = entry;
                 first++;
             }

@@ -6,8 +6,8 @@ namespace Ocf.Groups;
 /// <summary>Reports the entries that hold operator commands ("decisions"), as of the end of this node's log.</summary>
 /// <param name="Entries">All such entries, in the order of their keys.</param>
 /// <param name="WholeIn">
-/// The view named by the last <see cref="DecisionsWanted"/>, once this node's log has all entries that preceded that
-/// view. Until then it is <c>ViewId.None</c>.
+/// The view that the last <see cref="DecisionsWanted"/> named, if this node's log is complete, which means that it has
+/// all entries from before that view. <c>ViewId.None</c> while the log is incomplete.
 /// </param>
 /// <param name="IsAgreed">The entries are committed, so no later leader can undo them.</param>
 public sealed record DecisionsLogged(IReadOnlyList<ClusterEntry> Entries, ViewId WholeIn, bool IsAgreed) : Event;
@@ -46,16 +46,18 @@ internal sealed class OperatorCommandReporter(ReplicatedLog log, StateMachine ma
     }
 
     /// <summary>
-    /// Reports the entries. Unless they were requested, it reports only changes, because a component that receives an
-    /// event from the log must wait for the disk.
+    /// Raises <see cref="DecisionsLogged"/> if a report was requested, or if there is something new to report.
+    /// Needless reports are avoided, because a component that receives an event from the log must wait for the disk.
     /// </summary>
     public void Report(ViewId view, Effects effects)
     {
         var entries = HasUpdates() ? ReadEntries() : _lastReport.Entries;
         _scannedUpTo = log.Last;
 
-        // The log is complete once it has an entry of the view in which the report was requested.
-        var completeInView = view == _requestedInView && _scannedUpTo.Term == view.Packed ? view : ViewId.None;
+        // The log is complete once it has an entry of the view in which the report was requested. The term of a log
+        // entry is the packed id of its view.
+        var isLogComplete = view == _requestedInView && _scannedUpTo.Term == view.Packed;
+        var completeInView = isLogComplete ? view : ViewId.None;
         var isCommitted = _lastUnappliedPosition <= machine.LastApplied.Position;
         var areEntriesUnchanged =
             ReferenceEquals(entries, _lastReport.Entries) || entries.SequenceEqual(_lastReport.Entries);
@@ -67,7 +69,10 @@ internal sealed class OperatorCommandReporter(ReplicatedLog log, StateMachine ma
         effects.Raise(_lastReport);
     }
 
-    /// <summary>Whether the log has gained an operator command, or has lost the point scanned last.</summary>
+    /// <summary>
+    /// Whether an operator command was appended since the last scan, or the log no longer contains the point at which
+    /// that scan ended.
+    /// </summary>
     private bool HasUpdates()
     {
         if (!log.Contains(_scannedUpTo)) return true;

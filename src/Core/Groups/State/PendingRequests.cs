@@ -20,8 +20,8 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
     private const int MaxCommands = 1000;
 
     /// <summary>
-    /// Only this many of the oldest pending commands are sent to the leader, because a link that overflows ends the
-    /// view.
+    /// Only this many of the oldest pending commands are sent to the leader. More could overflow the link's send queue,
+    /// and an overflow ends the view.
     /// </summary>
     private const int SendWindow = Link.MaxQueued / 4;
 
@@ -42,7 +42,8 @@ internal sealed class PendingRequests(NodeId self, StateMachine machine)
     public ulong Incarnation { get; set; }
 
     /// <summary>
-    /// Where commands go; null while the log has no leader. <c>Here</c> is null unless this node leads.
+    /// The leader to which commands are sent; null while the log has no leader. <c>Here</c> is the leader object if
+    /// this node is the leader, and otherwise null.
     /// </summary>
     public (ViewId View, NodeId Node, LogLeader? Here)? Leader { get; private set; }
 

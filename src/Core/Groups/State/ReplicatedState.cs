@@ -420,6 +420,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     /// </summary>
     private void Advance(Effects effects)
     {
+        // After a takeover or in a new generation, a new leader skips revisions so that fencing tokens keep growing.
+        // It does so by replacing the state with a snapshot.
         var isStateReplaced = _logMember.TrySkipRevisions(_editor, effects);
         if (isStateReplaced) OnStateReplaced(effects);
         var view = _logMember.View?.Id ?? ViewId.None;
@@ -434,7 +436,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         if (!_logMember.HasBacklog) _catchUp.ReportIfCurrent(view, effects);
 
         // Report lost nodes to the sessions only once an entry of the current view has been applied, because only then
-        // does the state include everything that earlier views committed.
+        // does the state include everything that earlier views committed. An entry's term is the packed id of its view.
         if (_logMember.View is { } currentView && _machine.LastApplied.Term == currentView.Id.Packed)
             _sessions.ReportLostNodes(currentView, effects);
 

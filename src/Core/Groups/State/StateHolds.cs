@@ -10,8 +10,8 @@ namespace Ocf.Groups;
 /// <remarks>
 /// A "hold" is a client's request that keeps an entry in existence for as long as the request lasts. An exclusive hold
 /// has one holder and a queue of waiters, and needs this node's lease, which <c>Tenure</c> tracks. A semaphore is built
-/// from holds: each client holds an exclusive entry of its own, its "place" in the semaphore's queue, and has a permit
-/// while fewer places than the limit are older than its own.
+/// from holds: each client holds an exclusive entry of its own, which is called its "place" in the semaphore's queue.
+/// If the semaphore's limit is N, the clients with the N oldest places have the permits.
 /// </remarks>
 internal sealed class StateHolds(
     NodeId self, StateMachine machine, PendingRequests requests, Tenure tenure, Authority authority)
@@ -74,8 +74,9 @@ internal sealed class StateHolds(
 
     /// <summary>
     /// Handles a change of this node's lease. When the lease ends, exclusive holders lose their entries. A waiting
-    /// request is withdrawn, and submitted again with the next lease. If it stayed, the log might meanwhile grant it
-    /// the entry and revoke it again, and this node would apply the grant first and report it to the client.
+    /// request is withdrawn, and submitted again with the next lease. If the request stayed in the queue, the other
+    /// nodes might grant it the entry and then revoke the grant. This node would apply the grant first, and tell the
+    /// client that it holds an entry which it has already lost.
     /// </summary>
     public void OnTenureChanged(ClientLeaseChange change, Effects effects)
     {
@@ -166,6 +167,9 @@ internal sealed class StateHolds(
             var lastEndedIncarnation = incarnation > 0 ? incarnation - 1 : newestIncarnation;
             var nodeOverAction = new StateAction(StateActionKind.NodeOver, Node: node, Life: lastEndedIncarnation);
             var hasRestarted = incarnation > oldestIncarnation;
+
+            // If the node has restarted or was fenced, release everything in one command. If it is merely absent from
+            // the view, release its non-exclusive entries now, and the rest once its ownership has ended.
             if (hasRestarted || (tenure.Fenced.Contains(node) && tenure.HasOwnershipEnded(node)))
             {
                 actions.Add(nodeOverAction);

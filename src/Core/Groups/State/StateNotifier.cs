@@ -32,7 +32,8 @@ internal sealed class StateNotifier(StateMachine machine)
             _pendingAuditRecords.Add(machine.AddedAuditRecords[i]);
         var changes = machine.Changes;
         var unmirroredCount = machine.Changes.Count;
-        // Mirrored entries, such as the events that report a change, come last in the list.
+
+        // The changes of mirrored entries come last in the list, so search backwards for where they begin.
         while (unmirroredCount > 0 && IsMirrored(machine, changes[unmirroredCount - 1].Key)) unmirroredCount--;
         if (unmirroredCount < changes.Count)
         {
@@ -49,7 +50,8 @@ internal sealed class StateNotifier(StateMachine machine)
         for (var i = 0; i < unmirroredCount; i++)
         {
             var (key, _, after, _) = changes[i];
-            if (!ClusterEntry.IsMeant(key)) continue;
+            var isInternalEntry = ClusterEntry.IsMeant(key);
+            if (!isInternalEntry) continue;
             clusterEntries ??= new(changes.Count);
             clusterEntries.Add(new ClusterEntry(key, after?.Value, after?.Changed ?? 0));
         }
@@ -63,6 +65,7 @@ internal sealed class StateNotifier(StateMachine machine)
     }
 
     /// <summary>Raises events with all internal and mirrored entries.</summary>
+    /// <param name="isCurrent">See <see cref="ClusterEntriesChanged.IsCurrent"/>.</param>
     /// <param name="isReplaced">
     /// A snapshot has replaced the state. Copies of the previous state must be discarded even if the new one has no
     /// mirrored entry, as when this node's history was abandoned.
@@ -75,10 +78,12 @@ internal sealed class StateNotifier(StateMachine machine)
             if (IsMirrored(machine, entry.Key)) mirrored.Add(entry);
             else if (ClusterEntry.IsMeant(entry.Key)) entries.Add(new(entry.Key, entry.Value, entry.Changed));
         effects.Raise(new ClusterEntriesChanged(entries, IsWhole: true, isCurrent));
-        if (isReplaced || mirrored.Count > 0 || machine.Trail.LastNumber > 0)
-            effects.Raise(
-                new MirroredEntriesChanged(
-                    mirrored, Removed: [], IsWhole: true) { Audited = machine.Trail.GetRecordsAfter(0) });
+        var hasAuditRecords = machine.Trail.LastNumber > 0;
+        if (isReplaced || mirrored.Count > 0 || hasAuditRecords)
+        {
+            var auditRecords = machine.Trail.GetRecordsAfter(0);
+            effects.Raise(new MirroredEntriesChanged(mirrored, Removed: [], IsWhole: true) { Audited = auditRecords });
+        }
     }
 
     private void RaiseMirroredChanges(

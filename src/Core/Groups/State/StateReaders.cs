@@ -70,16 +70,20 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
     /// <summary>
     /// Prepares the watches for a snapshot. After a restart, the snapshot is all the history that this node has, so a
-    /// client that last heard of an old revision might be unable to resume. Each such prefix watch gets an empty answer
-    /// now, which advances its client to the current revision. Watches of a single key are skipped, because the client
-    /// library of an earlier release would conclude from the empty answer that the key was removed.
+    /// client that knows only an old revision might be unable to resume. To prevent that, each such prefix watch gets
+    /// an empty answer now, which advances its client to the current revision.
     /// </summary>
-    /// <returns>The removals that the snapshot is to keep.</returns>
+    /// <returns>The removal marks to store in the snapshot; empty unless <paramref name="keepsRemovals"/>.</returns>
     public Payload BeforeSnapshot(bool keepsRemovals, Effects effects)
     {
         foreach (var watch in _watches.Values)
         {
+            // Skip a watch of a single key. The client library of an earlier release would conclude from the empty
+            // answer that the key was removed.
             if (!watch.Read.IsPrefix) continue;
+
+            // After a restart, the watch can resume from its last removal if the snapshot has removal marks, and
+            // otherwise only from the snapshot's revision.
             var resumableFrom = keepsRemovals ? _allRemovals.GetLastRemovalRevision(watch.Read.Key) : _appliedRevision;
             if (watch.LastSentRevision >= resumableFrom) continue;
             watch.LastSentRevision = _appliedRevision;

@@ -3,9 +3,13 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Decides whether to commit or roll back branches whose client, node or store was lost. The state is read after the
-/// branches were found prepared, and a transaction is open before its first branch is prepared. So a branch that has
-/// neither a commit entry nor an open transaction will never be committed, and can be rolled back.
+/// Decides whether to commit or roll back branches whose client, node or store was lost. A branch is the part of a
+/// two-phase transaction that runs in one store (a participant).
+/// <para>
+/// In the replicated state, a transaction has an "open" entry from before its first branch is prepared. The decision to
+/// commit is recorded as a "commit" entry for each branch. The state is read after the branches were found prepared.
+/// So a branch that has neither entry will never be committed, and can be rolled back.
+/// </para>
 /// </summary>
 internal static class BranchRecovery
 {
@@ -15,13 +19,17 @@ internal static class BranchRecovery
     public static IReadOnlyList<BranchOrder> DecideOutcomes(RecoverBranches request, IReadOnlyList<StateEntry> entries)
     {
         var keys = new SortedSet<string>(entries.Select(entry => entry.Key), StringComparer.Ordinal);
+
+        // The domain is the part of a branch's name that identifies this cluster. Without a domain entry, there has
+        // never been a transaction.
         if (entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain) is not { Value: var domain })
-            return []; // There never was a transaction.
+            return [];
         var commitKeyPrefix = TransactionEntries.GetCommitKey(request.Participant, branch: "");
         var orders = new List<BranchOrder>();
         var inDoubt = new SortedSet<string?>(SubordinateTransactions.GetInDoubtNames(entries), StringComparer.Ordinal);
 
-        // Commit every branch that has a commit entry, unless its transaction still waits for a superior.
+        // Commit every branch that has a commit entry, unless its transaction is part of an outer transaction whose
+        // coordinator has not decided yet.
         foreach (var entry in entries)
         {
             if (!entry.Key.StartsWith(commitKeyPrefix, StringComparison.Ordinal)) continue;
@@ -40,7 +48,8 @@ internal static class BranchRecovery
             if (!canStillCommit) orders.Add(new BranchOrder(request.Participant, branch, BranchAction.Rollback));
         }
         Invariant.That(orders.All(order => order.Branch != ""));
-        // A client asks again until there is nothing left.
+
+        // One answer has a limited size. The client repeats its request until no branch is left.
         return [.. orders.Take(TransactionLimits.Branches)];
     }
 }

@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The idempotency keys of the last branches that a store has committed in one phase. <see cref="StoreTable"/> uses
-/// them to recognise a repeated commit. They are persisted, so they survive a crash.
+/// The idempotency keys of the most recent branches that a store has committed in one phase. A branch is the part of a
+/// transaction that runs in one store. <see cref="StoreTable"/> uses the keys to recognise a repeated commit. They are
+/// persisted, so they survive a crash.
 /// </summary>
 internal sealed class CommitKeys
 {

@@ -4,7 +4,7 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// Tracks the cluster's in-doubt transactions for the status: those that are committed but not yet in all stores, and
-/// those that wait for a superior coordinator.
+/// those that wait for a superior coordinator, which is the coordinator of an outer transaction.
 /// </summary>
 internal sealed class InDoubtTransactions
 {
@@ -15,7 +15,8 @@ internal sealed class InDoubtTransactions
     public static readonly Gauge OldestAgeGauge = new("transactions", "age of the oldest in doubt in seconds");
 
     /// <summary>
-    /// The commit and subordinate entries, by key. The size of the replicated state limits their number.
+    /// The relevant entries of the replicated state, by key. A "commit" entry marks a transaction that one store has
+    /// yet to commit, and a "subordinate" entry one that has a superior. The size of the state limits their number.
     /// </summary>
     private readonly SortedDictionary<string, string> _entries = new(StringComparer.Ordinal);
 
@@ -35,8 +36,9 @@ internal sealed class InDoubtTransactions
         if (changed.IsWhole) _entries.Clear();
         foreach (var (key, value, _) in changed.Entries)
         {
-            if (!key.StartsWith(TransactionEntries.CommitPrefix, StringComparison.Ordinal)
-                && !key.StartsWith(TransactionEntries.SubordinatePrefix, StringComparison.Ordinal)) continue;
+            var isRelevant = key.StartsWith(TransactionEntries.CommitPrefix, StringComparison.Ordinal)
+                || key.StartsWith(TransactionEntries.SubordinatePrefix, StringComparison.Ordinal);
+            if (!isRelevant) continue;
             Invariant.That(value is not null || !changed.IsWhole);
             if (value is null) _entries.Remove(key);
             else _entries[key] = value;
@@ -55,14 +57,18 @@ internal sealed class InDoubtTransactions
         var transactionsByName = new SortedDictionary<string, InDoubtTransaction>(StringComparer.Ordinal);
         foreach (var (key, value) in _entries)
         {
-            // An entry that is not a subordinate's is the commit entry of a branch.
             var subordinate = SubordinateEntry.Read(key, value);
             if (subordinate is null)
-                transactionsByName[ParseTransactionName(key)] =
-                    new(ParseTransactionName(key), IsPrepared: false, BeganAt(value));
+            {
+                // This is a commit entry.
+                var name = ParseTransactionName(key);
+                transactionsByName[name] = new(name, IsPrepared: false, BeganAt(value));
+            }
             else if (subordinate.State == SubordinateState.Prepared)
+            {
                 transactionsByName[subordinate.Name] =
                     new(subordinate.Name, IsPrepared: true, BeganAt(subordinate.Text));
+            }
         }
         return
         [

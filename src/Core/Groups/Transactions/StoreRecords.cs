@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>One entry of a node's store.</summary>
+/// <summary>One entry of a node's transactional store, as it is written to disk.</summary>
 /// <param name="Slot">The record's key on disk, which is unique among entries.</param>
 /// <param name="Name">The entry's key, as clients know it.</param>
 /// <param name="Version">The version of the branch that last wrote the entry.</param>
@@ -28,8 +28,9 @@ public sealed partial record EntryRecord(
 }
 
 /// <summary>
-/// A branch that is prepared, or is committed but perhaps not yet applied to all its entries. This single record makes
-/// the branch atomic: after any crash, either all its writes are present or none.
+/// A branch is the part of a transaction that runs in one store. This record holds a branch that is prepared, or is
+/// committed but perhaps not yet applied to all its entries. The single record makes the branch atomic: after any
+/// crash, either all its writes are present or none.
 /// </summary>
 /// <param name="Slot">The record's key on disk, which is unique among branches.</param>
 /// <param name="Reads">Entries that nobody may change before the branch has ended.</param>

@@ -56,6 +56,8 @@ internal sealed class StoreTable
         foreach (var record in started.Records)
             if (record is EntryRecord entry) AddEntry(entry);
             else if (record is BranchRecord branch) AddBranch(branch);
+
+        // A branch with a version was committed, but the restart interrupted the applying of its writes.
         foreach (var branch in _preparedBranches.Values.ToArray())
             if (branch.Version > 0)
                 ApplyCommittedBranch(branch, effects);
@@ -131,8 +133,11 @@ internal sealed class StoreTable
         var neededBytes = 2 * request.Writes.Sum(write => EntryRecord.CountBytes(write.Key, write.Value));
         if (_usedBytes + neededBytes > StoreLimits.Total) return "the store is full";
         foreach (var (key, version) in request.Reads)
+        {
             if (Read(key).Version != version) return $"'{key}' was changed since it was read";
-            else if (_writeLockedKeys.Contains(key)) return $"another branch that is prepared writes '{key}'";
+            if (_writeLockedKeys.Contains(key)) return $"another branch that is prepared writes '{key}'";
+        }
+
         foreach (var (key, _) in request.Writes)
             if (_writeLockedKeys.Contains(key) || _readLockCounts.ContainsKey(key))
                 return $"another branch that is prepared uses '{key}'";

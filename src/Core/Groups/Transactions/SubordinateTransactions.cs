@@ -3,13 +3,16 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Handles, for <see cref="TransactionMonitor"/>, the transactions that are a branch of a superior one (paper 4.3.6;
-/// interposition in X/Open). Such a transaction writes its decision to commit as usual, together with an entry that
-/// suspends this decision. The superior's commit removes that entry. The superior's rollback removes the decision too,
-/// so the branches are rolled back by presumed abort.
+/// Handles subordinate transactions for <see cref="TransactionMonitor"/> (paper 4.3.6; interposition in X/Open). A
+/// subordinate transaction is a branch of an outer transaction, whose coordinator is called the superior.
+/// <para>
+/// A subordinate writes its decision to commit as usual, together with a <c>SubordinateEntry</c> that suspends the
+/// decision. If the superior commits, that entry is removed, and the decision takes effect. If the superior rolls back,
+/// the decision is removed too, and branches without a decision are rolled back (presumed abort).
+/// </para>
 /// </summary>
 /// <remarks>
-/// That entry is a <c>SubordinateEntry</c>, and begins in the state <c>Prepared</c>. If the superior does not decide,
+/// The <c>SubordinateEntry</c> begins in the state <c>Prepared</c>. If the superior does not decide,
 /// an administrator may, which is a "heuristic" decision and sets the state to <c>Committed</c> or <c>RolledBack</c>.
 /// When the superior decides later, the entry is removed if the two agree, and otherwise becomes <c>Contradicted</c>.
 /// </remarks>
@@ -63,6 +66,7 @@ internal static class SubordinateTransactions
         TransactionOutcome? outcome = subordinate?.State switch
         {
             _ when !canContinue => TransactionOutcome.Unavailable,
+            // Nobody has decided yet, so the decision must be written.
             SubordinateState.Prepared => null,
             // An administrator's request succeeds only if the entry already records that same decision.
             var state when request.IsHeuristic =>
@@ -97,8 +101,8 @@ internal static class SubordinateTransactions
     /// <summary>Returns the actions that remove a transaction's decision to commit from all its branches.</summary>
     private static IEnumerable<StateAction> RevokeCommitDecision(string name, IReadOnlyList<StateEntry> entries)
     {
-        // The decision is one entry for each branch, whose key is the prefix, the participant and the branch's name.
-        // That name includes the domain, which tells this cluster's branches from others, and the transaction's name.
+        // The decision consists of one commit entry for each branch, with the key PREFIX/PARTICIPANT/BRANCH. A branch's
+        // name contains the transaction's name, and the domain, which identifies this cluster.
         var domain = entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain)?.Value ?? "";
         return
             from entry in entries

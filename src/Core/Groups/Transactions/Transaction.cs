@@ -4,14 +4,15 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// Coordinates the two-phase commit (X/Open DTP) of one transaction of a local client: prepare all branches, decide,
-/// then commit them. The decision is a command of the replicated state, which fails once the open transaction's entry
-/// is gone. So a client that finds a prepared branch never has to wait for this node.
+/// then commit them. While the transaction is open, it has an "open entry" in the replicated state. The decision to
+/// commit is a command that fails once this entry is gone. So another client that finds a prepared branch can learn its
+/// fate from the replicated state, and never has to wait for this node.
 /// </summary>
 /// <remarks>
 /// A branch is the transaction's work in one store. Only the client reaches the stores: it reports the states of its
 /// branches, and each answer orders the next action on them.
 /// <list type="number">
-/// <item><c>Beginning</c>: the "open entry" is created in the replicated state. It is lost with this node.</item>
+/// <item><c>Beginning</c>: the open entry is being created. The cluster removes it if this node is lost.</item>
 /// <item><c>Working</c>: the client works, and reports its branches when it wants to commit.</item>
 /// <item><c>Preparing</c>: the client prepares them. Or <c>Single</c>: it commits the only branch at once.</item>
 /// <item><c>Deciding</c>: the decision to commit is on its way into the replicated state.</item>
@@ -309,8 +310,9 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
 
         var command = TransactionCommands.CreateBranchCleanup(branches, beginRequest.Text);
         if (command.Actions.Count > 0) effects.Raise(new ComponentCommand(command));
-        // If the transaction was rolled back while no report was pending, as after a timeout, the client has not had
-        // the order yet. So order a rollback of the branches that are still active.
+
+        // If the transaction was rolled back while no report was pending, as after a timeout, the client has not yet
+        // been ordered to roll back. So order a rollback of the branches that are still active.
         var isRolledBack = _outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
             or TransactionOutcome.NoGroupQuorum;
         _branches = [.. branches.Where(branch => branch.State is BranchState.Worked or BranchState.Prepared)];

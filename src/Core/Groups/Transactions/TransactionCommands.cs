@@ -2,16 +2,23 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>Builds the commands that the transaction monitor submits to the replicated state.</summary>
+/// <summary>
+/// Builds the commands that the transaction monitor submits to the replicated state. A branch is a transaction's work
+/// in one store. The domain is a name that distinguishes this cluster's branches from others in the same store.
+/// </summary>
 internal static class TransactionCommands
 {
-    /// <summary>Creates the entry of an open transaction, which is removed if this node is lost.</summary>
+    /// <summary>
+    /// Returns the command that creates the entry of an open transaction, and also reads the domain's entry. The new
+    /// entry is removed if this node is lost.
+    /// </summary>
     public static ComponentCommand CreateBegin(ulong number, string name, string text) => new(
         StateCommand.Of(new StateAction(StateActionKind.Hold, TransactionEntries.GetOpenKey(name), text)),
         new BeginTag(number), TransactionEntries.Domain);
 
     /// <summary>
-    /// Names the cluster's transaction domain unless it has a name. The first transaction of a cluster does this.
+    /// Returns the command that stores the domain's name unless one exists (revision zero means "no entry"), and reads
+    /// the stored name back. The first transaction of a cluster submits it.
     /// </summary>
     public static ComponentCommand CreateNameDomain(ulong number, ulong revision, string domain) => new(
         new StateCommand(
@@ -21,7 +28,7 @@ internal static class TransactionCommands
 
     /// <summary>Records the decision to commit the branches, on condition that the transaction is still open.</summary>
     /// <param name="superior">
-    /// The superior that makes the final decision; null if the transaction is not a branch of another.
+    /// The branch of an outer transaction, whose coordinator makes the final decision; null if there is none.
     /// </param>
     public static ComponentCommand CreateCommitDecision(
         ulong number, string name, ulong revision, IReadOnlyList<BranchReport> branches, BeginTransaction beginRequest,
@@ -36,6 +43,7 @@ internal static class TransactionCommands
         var actions = commits.Prepend(new StateAction(StateActionKind.Remove, openKey)).ToList();
         if (superior is not null)
         {
+            // The subordinate entry suspends the decision until the outer coordinator decides. It must not exist yet.
             var key = TransactionEntries.GetSubordinateKey(superior.Participant, superior.Branch);
             var entry = new SubordinateEntry(SubordinateState.Prepared, name, text);
             conditions.Add(new StateCondition(key, Revision: 0));

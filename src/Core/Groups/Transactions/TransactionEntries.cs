@@ -3,9 +3,10 @@ using System.Globalization;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Defines the keys of transactions in the replicated state. An open transaction is an entry that is removed if its
-/// node is lost. A decision to commit replaces it with one entry for each branch, which stays until the branch is
-/// committed. So a branch without an entry must be rolled back (presumed abort), and a rollback needs no write.
+/// Defines the keys of transactions in the replicated state. A transaction has one branch in each store (participant)
+/// that it uses. An open transaction is an entry that is removed if its node is lost. A decision to commit replaces
+/// that entry with one entry for each branch, which stays until the branch is committed. So a branch without an entry
+/// must be rolled back (presumed abort), and a rollback needs no write.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class TransactionEntries
@@ -63,7 +64,10 @@ public static class TransactionEntries
     internal static string GetContradictedKey(string participant, string branch) =>
         $"{ContradictedPrefix}{participant}{Separator}{branch}";
 
-    /// <summary>The name of the transaction that a branch belongs to; null if it is not one of that domain.</summary>
+    /// <summary>
+    /// Extracts NAME, the transaction's name, from a branch name of the form <c>ocf-DOMAIN-NAME/SUFFIX</c>. Returns
+    /// null if the branch does not belong to the domain.
+    /// </summary>
     internal static string? ParseTransactionName(string branch, string domain)
     {
         var prefix = BranchPrefixOf(domain);

@@ -39,7 +39,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     private ulong _lastTransactionNumber;
     private long _committedCount;
 
-    // Whether this node has not lost quorum, and the cluster's protocol level has transactions.
+    // True unless this node has lost quorum, or the cluster's protocol level is too low for transactions.
     private bool _isQuorate;
 
     public static ComponentKind Kind { get; } = new("transactions", "replicated", Family: 14)
@@ -216,8 +216,8 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 OnOpened(beginTag.Number, revision, domain.Value, effects);
                 break;
             case BeginTag beginTag when outcome == StateOutcome.Done:
-                // The domain has no name yet, so this is the cluster's first transaction. Propose a name. If another
-                // node is faster, the result has that node's name.
+                // The domain has no name yet, so this is the cluster's first transaction. Propose this node's
+                // incarnation, in hexadecimal, as the name. If another node is faster, the result has that node's name.
                 var name = string.Create(CultureInfo.InvariantCulture, $"{_incarnation:x}");
                 effects.Raise(TransactionCommands.CreateNameDomain(beginTag.Number, revision, name));
                 break;

@@ -14,9 +14,9 @@ namespace Ocf.Groups;
 /// inside the replicated state, with <c>VotingQuorum</c> and <c>Admission</c> as the rules of a group.
 /// <c>LeaseTerms</c> has the client's rules for an election with a lease.
 /// <para>
-/// A client joins with a weight, which counts when proposals are tallied. Apart from that, a group may have a quorum
-/// rule over nodes, which counts the votes that the cluster file gives each node. The replicated state must not read
-/// the configuration, so each join and proposal carries the current nodes and their votes.
+/// Two kinds of counting are separate. A client joins with a <i>weight</i>, which counts when proposals are tallied. A
+/// group may also have a quorum rule, which counts the <i>votes</i> that the cluster file gives each node. The
+/// replicated state must not read the configuration, so each join and proposal carries the nodes and their votes.
 /// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -107,7 +107,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, Session: null, voter));
     }
 
-    /// <summary>Returns the votes of the cluster's members; an empty list if they are all equal.</summary>
+    /// <summary>Returns the quorum votes of each configured member node; an empty list if they are all equal.</summary>
     private List<int> GetVotesIfUnequal()
     {
         var votes = configuration.MemberNodes.Select(node => configuration.Nodes[node.Index].Votes).ToList();
@@ -150,13 +150,14 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         if (FindValidationError(request) is not null) return false;
         if (voter.Quorum is not { } quorum) return true;
 
-        // Only the group itself records the nodes that last had quorum.
+        // Last, the nodes that last had quorum, is recorded only by the group itself, so a request must leave it empty.
         if (!quorum.Last.IsEmpty || !AreValidVotes(quorum.Voters, quorum.Votes)) return false;
 
         // Only the majority rule uses unequal votes.
         return quorum.Votes.Count == 0 || quorum.Rule == GroupQuorumRule.Majority;
     }
 
+    /// <summary>Validates a proposal or ballot in the log. The client's proposal request is rebuilt for that.</summary>
     private static bool IsValidAction(VoterAct action) => AreValidVotes(action.Nodes, action.Votes)
         && (action.Proposal is null || FindValidationError(new ProposeVote(Member: 0, action.Proposal)) is null);
 

@@ -4,9 +4,12 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// The client-side rules of an election with a lease (paper 4.3.4), for one candidate. Nodes know nothing of these
-/// leases: clients implement them with changes of the replicated state, each by its own clock. The leader starts
-/// counting before it requests a renewal, and a candidate only after it has seen that renewal, so the lease expires for
-/// the leader first.
+/// leases: clients implement them with two entries of the replicated state. The leader holds the lead entry, and
+/// periodically rewrites the renewal entry. A candidate deposes the leader if neither entry changes for a whole lease.
+/// <para>
+/// Each client uses its own clock. The leader starts counting before it requests a renewal, and a candidate only after
+/// it has seen that renewal, so the lease expires for the leader first.
+/// </para>
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LeaseTerms(string election, TimeSpan length)
@@ -74,7 +77,8 @@ public sealed class LeaseTerms(string election, TimeSpan length)
         }
 
         var unchangedMilliseconds = (now - _unchangedSince).Ticks / TimeSpan.TicksPerMillisecond;
-        var hasExpired = unchangedMilliseconds > ParseLeaseMilliseconds(leader);
+        var hasExpired = ParseLeaseMilliseconds(leader) is { } leaseMilliseconds
+            && unchangedMilliseconds > leaseMilliseconds;
         return hasExpired ? CreateRemoval([new(LeadKey, lead), new(RenewalKey, renewal)]) : null;
     }
 

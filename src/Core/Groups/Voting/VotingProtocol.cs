@@ -23,9 +23,8 @@ namespace Ocf.Groups;
 internal sealed class VotingProtocol(StateEditor state, string key)
     : SessionStateMachine<VotingHead, VoterEntry>(state, key)
 {
-    // The key of the quorum rule, which has its own entry because the head has no room for it. It is the group's key
-    // with a separator before the group's name. It cannot collide with another group's key, because no name begins with
-    // the separator.
+    // The key of the quorum rule, which has its own entry because the head has no room for it. For the group
+    // "votes/NAME" it is "votes/#NAME". No group has that key, because no name begins with the separator '#'.
     private readonly string _quorumRuleKey = key.Insert(key.IndexOf('/') + 1, $"{StateTopic.Separator}");
 
     public override bool HasQuorum
@@ -73,8 +72,9 @@ internal sealed class VotingProtocol(StateEditor state, string key)
             return;
         }
 
-        // The first voter sets the admission rule, and every later voter inherits it. For a subscriber the rule does
-        // not apply, so firstVoter is null for a subscriber as well as in a group without voters.
+        // The first voter sets the admission rule, and every later voter inherits it. The rule does not apply to a
+        // subscriber (a client without weight). So firstVoter is null if the client is a subscriber, or if the group
+        // has no voters yet.
         var firstVoter = voter.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
         if (voter.Admission is not null && firstVoter is not null && voter.Admission != firstVoter.Admission)
         {
@@ -117,9 +117,16 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         while (Head.Proposal is null && Members.Find(member => member.Data.IsApplicant) is { } nextApplicant)
             ProposeAdmission(nextApplicant);
         Invariant.That((Head.Proposal is null) == (Head.Phase == 0));
-        if (Members.Count == 0) State.Remove(_quorumRuleKey);
-        // Voters that join during a vote do not count in it, so they must not raise its quorum either.
-        else if (Head.Proposal is null) UpdateDynamicQuorum();
+        if (Members.Count == 0)
+        {
+            State.Remove(_quorumRuleKey);
+        }
+        else if (Head.Proposal is null)
+        {
+            // Update only between votes. Voters that join during a vote do not count in it, so they must not raise its
+            // quorum either.
+            UpdateDynamicQuorum();
+        }
     }
 
     /// <summary>Removes the clients that are gone, except those whose weight counts in the vote under way.</summary>
@@ -184,10 +191,12 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     /// <summary>Starts the vote on a client's proposal, or refuses the proposal.</summary>
     private void OnProposal(Proposal proposal, VoterAct action)
     {
-        // A proposal brings the cluster's current members and votes, which the quorum rule adopts between votes.
+        // A proposal carries the cluster's current nodes and their quorum votes. The group's quorum rule adopts them,
+        // unless another proposal is under way.
         if (Head.Proposal is null && Quorum?.WithClusterVotes(action.Nodes, action.Votes) is { } updatedRule
             && updatedRule != Quorum)
             State.Put(_quorumRuleKey, "", updatedRule.Pack());
+
         var eligibleVoters = Voters.Where(voter => voter.Id != proposal.Expel).ToArray();
         var availableWeight = eligibleVoters.Sum(voter => voter.Data.Weight);
 

@@ -10,10 +10,10 @@ namespace Ocf.Groups;
 /// <param name="Rule">
 /// The kind of rule. <c>LastView</c> is dynamic voting: a quorum is a majority of the nodes that last had one.
 /// </param>
-/// <param name="Voters">The nodes that count for the rule.</param>
+/// <param name="Voters">The nodes that count for the rule. These are nodes, and not the clients that vote.</param>
 /// <param name="Votes">
-/// The votes of each node in <c>Voters</c>, as supplied by the first client or the last proposal; empty if each has one
-/// vote.
+/// The quorum votes of each node in <c>Voters</c>, as the first client or the last proposal supplied them; empty if
+/// each node has one vote.
 /// </param>
 /// <param name="Own">For the rule <c>Sets</c>, the sets of nodes that each form a quorum; otherwise null.</param>
 /// <param name="Last">
@@ -44,7 +44,7 @@ public sealed partial record VotingQuorum(
     /// </summary>
     internal bool IsSameRuleAs(VotingQuorum requested)
     {
-        // Take over the changing parts from the request, so that they compare as equal. A request has no Last.
+        // Copy the changing parts from the request, so that they compare as equal. Last is empty in every request.
         var comparable = this with
         {
             Voters = HasAllNodes ? requested.Voters : Voters, Votes = requested.Votes, Last = default,
@@ -53,15 +53,15 @@ public sealed partial record VotingQuorum(
     }
 
     /// <summary>
-    /// Returns the rule with the cluster's current members and votes. A rule that names its voters is unchanged, and
-    /// gives each one vote.
+    /// Returns the rule with the cluster's current member nodes and their votes. A rule that names its own nodes is
+    /// returned unchanged, and gives each node one vote.
     /// </summary>
     internal VotingQuorum WithClusterVotes(NodeSet nodes, IReadOnlyList<int> votes) => HasAllNodes
         ? this with { Voters = nodes, Votes = Rule == GroupQuorumRule.Majority ? votes : [] }
         : this;
 
     /// <summary>Whether the nodes form a quorum under this rule.</summary>
-    /// <param name="nodes">The nodes that have voters.</param>
+    /// <param name="nodes">The nodes on which a voting client of the group runs.</param>
     internal bool IsMetBy(NodeSet nodes)
     {
         if (Own is not null) return Own.Sets.Any(quorumSet => nodes.Contains(quorumSet));

@@ -3,12 +3,13 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The rules of an upper component that run inside the replicated state machine, as a stored procedure runs inside a
-/// database. Every member runs a call at the same place of the log, so one entry of the log decides for all.
+/// The rules that a higher-level component runs inside the replicated state machine, as a stored procedure runs inside
+/// a database. A procedure owns some keys, which are changed by "calls": actions in the log that the procedure
+/// executes. Every member executes a call at the same position of the log, so all members get the same result.
 /// </summary>
 /// <remarks>
-/// A procedure keeps nothing outside its entries, and what it writes depends on nothing but them and the call. Its
-/// rules are part of the protocol: a change of them needs a new protocol level.
+/// A procedure keeps no state outside its entries, and what it writes depends only on those entries and the call. Its
+/// rules are part of the protocol, so changing them needs a new protocol level.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class StateProcedure
@@ -31,11 +32,14 @@ public abstract class StateProcedure
     internal abstract bool IsValidCall(StateAction call);
 
     /// <summary>
-    /// Whether a correct node could have made this write to an unowned entry that the procedure's component reads.
+    /// Whether a correct node could have made this ordinary write. The check is for entries that no procedure owns, but
+    /// that this procedure's component reads.
     /// </summary>
     internal virtual bool IsWriteAllowed(StateAction write) => true;
 
-    /// <summary>The reserve for one of its entries; null if the entry takes shared room.</summary>
+    /// <summary>
+    /// Returns the reserved space that the entry counts against; null if it uses the space that all entries share.
+    /// </summary>
     internal virtual StateReserve? GetReserve(string key) => null;
 
     /// <summary>
@@ -44,9 +48,9 @@ public abstract class StateProcedure
     internal virtual bool HasQuorum(StateEditor state, string key) => false;
 
     /// <summary>
-    /// Returns the timeout of one of the procedure's entries, or null for none. That long after the entry's last
-    /// change, the leader makes a call with its key, and with the revision of that change as the number. The call must
-    /// change or remove the entry.
+    /// Returns the timeout of one of the procedure's entries, or null for none. If the entry stays unchanged for that
+    /// long, the log's leader makes a call on the entry's key. The call's <c>Number</c> is the revision of the entry's
+    /// last change. The call must change or remove the entry.
     /// </summary>
     internal virtual TimeSpan? GetTimeout(StateEntry entry) => null;
 

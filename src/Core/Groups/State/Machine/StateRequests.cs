@@ -22,6 +22,7 @@ public sealed partial record ChangeState(
     /// </summary>
     public StateAuthor? Author { get; init; }
 
+    /// <summary>Only an administrator may write the cluster's internal entries (keys under <c>cluster/</c>).</summary>
     public override ClientAccess Needs =>
         Writes.Any(write => ClusterEntry.IsMeant(write.Key)) ? ClientAccess.Administer : ClientAccess.Use;
 
@@ -59,7 +60,10 @@ public sealed partial record StateChanged(StateResult Result) : ClientAnswer
 {
     internal override string AuditOutcome => FormatOutcome(Result.Outcome);
 
-    /// <summary>The answer need not wait for this node's disk, because a commit rests on a write quorum.</summary>
+    /// <summary>
+    /// The answer may be sent before this node's own disk write has finished, because a committed change is already on
+    /// the disks of a quorum.
+    /// </summary>
     internal override bool MayOvertake => true;
 }
 
@@ -86,6 +90,7 @@ public sealed partial record ReadState(
     /// <summary>A query that produces the answer instead of the plain read. It is not serialized.</summary>
     internal IStateQuery? Query { get; init; }
 
+    /// <summary>Only an administrator may read the cluster's internal entries (keys under <c>cluster/</c>).</summary>
     public override ClientAccess Needs => ClusterEntry.IsMeant(Key) ? ClientAccess.Administer : ClientAccess.Read;
 }
 
@@ -140,11 +145,12 @@ public sealed partial record HoldEntry(
     [Max(StateLimits.Key)] string Key, [Max(StateLimits.Value)] string Value, bool IsExclusive) : ClientRequest
 {
     /// <summary>
-    /// For an entry that is a place in the queue of a <see cref="HoldPermit"/>, the semaphore's limit. It is not
-    /// serialized.
+    /// The number of permits of the semaphore, if the entry represents a client in a semaphore's queue (see
+    /// <see cref="HoldPermit"/>); otherwise null. It is not serialized.
     /// </summary>
     internal int? Permits { get; init; }
 
+    /// <summary>Only an administrator may hold the cluster's internal entries (keys under <c>cluster/</c>).</summary>
     public override ClientAccess Needs => ClusterEntry.IsMeant(Key) ? ClientAccess.Administer : ClientAccess.Use;
 }
 

@@ -20,6 +20,8 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
         foreach (var entry in Chunks.SelectMany(chunk => chunk.Entries))
         {
             if (!keys.Add(entry.Key) || entry.Created > entry.Changed || entry.Changed > At.Position) return false;
+
+            // Only an exclusive entry that has a holder can have waiters.
             if (entry.Waiting.Count > 0 && entry is not { Holder: not null, IsExclusive: true }) return false;
             digest ^= StateDigest.Compute(entry);
         }
@@ -38,6 +40,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
             digest ^= StateDigest.Compute(result);
         }
 
+        // The audit records must be readable, have increasing numbers, and be no newer than the snapshot.
         if (!Chunks.All(chunk => chunk.Audit.DecodesAs<AuditPiece>(_ => true))) return false;
         var trail = new AuditTrail();
         foreach (var record in Chunks.SelectMany(chunk => chunk.Audit.Unpack<AuditPiece>().Records))
@@ -48,6 +51,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
             trail.Add(record);
         }
 
+        // The digest also covers the horizon: the revision of the last change by the most recently expired session.
         var horizon = sessions is [.., var last] ? last.Horizon : 0;
         return (digest ^ trail.Digest ^ horizon) == Head.Digest;
     }
@@ -56,7 +60,7 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
 /// <summary>The metadata of a snapshot.</summary>
 /// <param name="Digest">See <see cref="StateMachine.Digest"/>.</param>
 /// <param name="Bytes">About how many bytes its pieces take.</param>
-/// <param name="Callers">By node: the last request of its newest incarnation that the state knows.</param>
+/// <param name="Callers">For each node, the last applied request of its newest known incarnation.</param>
 /// <param name="Removals">
 /// The packed <see cref="RemovalMarks"/>, which watches need. They are not part of the state or its digest.
 /// </param>

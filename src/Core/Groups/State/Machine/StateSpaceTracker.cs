@@ -55,6 +55,9 @@ internal sealed class StateSpaceTracker(Func<string, StateProcedure?> findOwner)
         var bytes = entry.CountBytes();
         Bytes += sign * bytes;
         if (FindReserve(entry) is not { } reserve) return;
+
+        // An election's entry has one candidate as its holder and the others as waiters. Only candidates with a short
+        // text count against the reserve.
         if (ReferenceEquals(reserve, ElectionReserve))
         {
             bytes = CountCandidateBytes(entry.Key, entry.Value)
@@ -91,6 +94,7 @@ internal sealed class StateSpaceTracker(Func<string, StateProcedure?> findOwner)
         _bytesInReserves = 0;
     }
 
+    /// <summary>Returns the bytes that a candidate uses of the election reserve; zero if its text is too long.</summary>
     private static int CountCandidateBytes(string key, string text)
     {
         var textBytes = Encoding.UTF8.GetByteCount(text);
@@ -103,13 +107,17 @@ internal sealed class StateSpaceTracker(Func<string, StateProcedure?> findOwner)
         if (after is not null) AccountFor(after, sign: 1);
     }
 
+    /// <summary>Returns the reserve that the entry counts against; null if the entry uses shared room.</summary>
     private StateReserve? FindReserve(StateEntry entry)
     {
         if (findOwner(entry.Key) is { } owner) return owner.GetReserve(entry.Key);
-        // Every client may write under these two prefixes, so only entries of the right form count.
+
+        // Any client may write under "elections/" and "leases/", so only entries of the expected form get a reserve.
+        // An election's entry is held exclusively. A lease's entry has an empty value and no holder.
         if (entry.IsExclusive && IsUnder(ElectionReserve)) return ElectionReserve;
         if (entry is { Value: "", Holder: null } && IsUnder(LeaseReserve)) return LeaseReserve;
-        if (!ClusterEntry.IsMeant(entry.Key)) return null;
+        var isInternalEntry = ClusterEntry.IsMeant(entry.Key);
+        if (!isInternalEntry) return null;
         foreach (var reserve in ClusterReserves)
             if (IsUnder(reserve))
                 return reserve;

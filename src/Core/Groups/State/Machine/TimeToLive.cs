@@ -3,8 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A <see cref="ChangeState"/> whose entries are removed after a time, unless they are written again. It is a request
-/// of its own, because a node of an earlier release would skip a new field and keep the entries.
+/// A <see cref="ChangeState"/> whose entries are removed after a time, unless they are written again. It is a separate
+/// request type, because a node of an earlier release would ignore a new field of <c>ChangeState</c> and keep the
+/// entries forever.
 /// </summary>
 /// <param name="TimeToLive">From a millisecond to 365 days.</param>
 [Wire(10, 23), Since(FeatureLevel.TimesToLive)]
