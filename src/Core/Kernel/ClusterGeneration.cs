@@ -7,12 +7,12 @@ namespace Ocf.Kernel;
 /// <param name="Number">
 /// The generation's number, which is greater than the ids of all earlier views, and less than those of its own views.
 /// </param>
-/// <param name="Parent">The number of the generation that was recovered; zero for the first one.</param>
+/// <param name="Parent">The number of the generation that was recovered. A cluster is founded as generation 0.</param>
 /// <param name="Founders">The members that supply the initial state. The first quorum needs all of them.</param>
 /// <param name="Lost">The members that the operator has declared off. Empty after a restore.</param>
 /// <param name="Role">The role of the node that stores or sends this record.</param>
 /// <param name="Ancestors">
-/// The numbers of the generations that it descends from, the parent last; zero is the first one. Empty after a restore.
+/// The numbers of the generations that this one descends from, oldest first. Empty after a restore.
 /// </param>
 /// <param name="Date">The time of the recovery, in seconds since 1970.</param>
 [Wire, Since(FeatureLevel.Generations), ReleasedAt(3)]
@@ -25,8 +25,9 @@ public sealed partial record ClusterGeneration(
     internal const int MaxAncestors = 16;
 
     /// <summary>
-    /// Whether both generations come from the same recovery command, run on two survivors that each numbered it by
-    /// their own clock. The higher number wins.
+    /// Whether both generations come from the same recovery command, run on two survivors. Each survivor numbers the
+    /// generation by its own clock, so the numbers may differ, and the higher one then wins. A restore, whose
+    /// <see cref="Lost"/> is empty, never matches.
     /// </summary>
     internal bool IsFromSameRecoveryAs(ClusterGeneration? other) =>
         other is { Lost.IsEmpty: false } && (Parent, Founders, Lost) == (other.Parent, other.Founders, other.Lost);

@@ -33,8 +33,9 @@ public abstract record Message : Event
     internal virtual bool IsPlausible => true;
 
     /// <summary>
-    /// Whether the message skips the wait for its component's own writes that <see cref="Record.MayBeOvertaken"/>, and
-    /// so may pass messages that do wait. It still waits for every other write that caused it.
+    /// Whether the message may leave before some of its component's writes are durable. Normally the host holds a
+    /// message back until all writes that caused it are on disk. If this is true, the host does not wait for the
+    /// component's records that have <see cref="Record.MayBeOvertaken"/>, so the message may pass earlier messages.
     /// </summary>
     internal virtual bool MayOvertake => false;
 
@@ -130,7 +131,7 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
 
     /// <summary>
     /// Identifies the machine's current boot. It stays the same for as long as processes on the machine may outlive
-    /// this one: until the machine reboots, or the node leaves.
+    /// this process: until the machine reboots, or the node leaves.
     /// </summary>
     public string Boot { get; init; } = "";
 
@@ -160,17 +161,23 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// <summary>The cluster's identity; null until the store has recorded it.</summary>
     internal ClusterIdentity? Cluster { get; init; }
 
-    /// <summary>The cluster and generation that the machine has recorded beside its cluster file.</summary>
+    /// <summary>
+    /// The cluster and generation to which the machine's cluster file belongs. The machine records them outside the
+    /// store, so they survive its loss. Their <c>Cluster</c> is zero if nothing is recorded.
+    /// </summary>
     internal Evidence Evidence { get; init; }
 
     /// <summary>The records that earlier incarnations of this boot have written outside the store, in order.</summary>
     internal IReadOnlyList<Record> BootNotes { get; init; } = [];
 
-    /// <summary>The store is empty, and the cluster file is from a history that the peers may not share.</summary>
+    /// <summary>
+    /// Whether the store is empty although the machine has belonged to a cluster before. The cluster file is then left
+    /// over from a history that the peers may not share. A founder of the current generation is not such a case.
+    /// </summary>
     internal bool HasLeftoverClusterFile =>
         Cluster is null && Evidence.Cluster != 0 && Generation?.Role != GenerationRole.Founder;
 
-    /// <summary>The nodes that served an unrelated history, for which this one has stood down.</summary>
+    /// <summary>The nodes whose unrelated history has made this node stand down; empty if there are none.</summary>
     internal NodeSet StoodDownFor { get; init; }
 
     /// <summary>Whether the cluster has removed this node, or the node has left in order to be removed.</summary>

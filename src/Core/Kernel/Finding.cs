@@ -27,12 +27,12 @@ internal sealed partial record Finding(
     private const int MaxTextBytes = 1500;
 
     /// <summary>
-    /// A prefix that shared texts keep for compatibility, because earlier releases print the reporting node before
-    /// them.
+    /// How the text of a <see cref="FindingForm.Shared"/> finding begins. Earlier releases print the reporting node
+    /// before every text, as in "alice knows that bob is locked", so the prefix is still sent.
     /// </summary>
     private const string SharedPrefix = "knows that ";
 
-    /// <summary>The text as a whole sentence. Which node has reported a shared finding does not matter.</summary>
+    /// <summary>The text as a whole sentence, built according to its <see cref="FindingForm"/>.</summary>
     public string Sentence => Form switch
     {
         FindingForm.OfCluster => Text,

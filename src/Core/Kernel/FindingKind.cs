@@ -24,12 +24,12 @@ internal sealed class FindingKind(string code, string template, string remedy)
 
     public FindingForm Form { get; init; } = FindingForm.Predicate;
 
-    /// <summary>The names of the arguments, as they first occur in the wording and then in the remedy.</summary>
+    /// <summary>The names of the <c>{name}</c> placeholders, in their order in the template and the remedy.</summary>
     public string[] ParameterNames =>
-        field ??= [.. $"{Template} {remedy}".Split('{').Skip(1).Select(part => part.Split('}')[0]).Distinct()];
+        field ??= [.. FindPlaceholderNames($"{Template} {remedy}").Distinct()];
 
     /// <summary>Creates a finding of this kind, with any passwords in its arguments masked.</summary>
-    /// <param name="values">One for each of the <see cref="ParameterNames"/>, which <c>FindingTests</c> checks.</param>
+    /// <param name="values">The arguments, one for each of the <see cref="ParameterNames"/> and in that order.</param>
     public Finding Of(params string[] values)
     {
         // Errors of agents and libraries may quote a password, and every reader of the status can see a finding.
@@ -41,6 +41,9 @@ internal sealed class FindingKind(string code, string template, string remedy)
 
     /// <summary>Creates a finding whose subject is the first argument.</summary>
     public Finding About(params string[] values) => Of(values) with { Subject = values[0] };
+
+    private static IEnumerable<string> FindPlaceholderNames(string text) =>
+        text.Split('{').Skip(1).Select(part => part.Split('}')[0]);
 
     private static string FillTemplate(string template, FindingArgument[] arguments)
     {

@@ -98,7 +98,8 @@ internal static class Secrets
     }
 
     /// <summary>
-    /// Finds the password in a URL such as <c>postgres://user:password@host</c>, whose scheme ends at the index.
+    /// Finds the password in a URL such as <c>postgres://user:password@host</c>. The scheme ends at
+    /// <paramref name="position"/>.
     /// </summary>
     private static Range? FindUrlPassword(string text, int position)
     {
@@ -115,8 +116,8 @@ internal static class Secrets
     }
 
     /// <summary>
-    /// Finds the password after a name that ends at the index, as in <c>password=x</c>, <c>password = 'x y'</c> and
-    /// <c>--password x</c>.
+    /// Finds the password after a name, as in <c>password=x</c>, <c>password = 'x y'</c> and <c>--password x</c>. The
+    /// name ends at <paramref name="position"/>.
     /// </summary>
     private static Range? FindNamedPassword(string text, string name, int position)
     {
@@ -142,8 +143,10 @@ internal static class Secrets
 
         // A quoted value ends with its closing quote. Without one, it ends before white space, a double quote or a
         // backslash.
-        var closingQuote = quoteOffset < 0 ? -1 : text.IndexOf(value[quoteOffset], start + quoteOffset + 1);
-        var end = closingQuote >= 0 ? closingQuote + 1 : FindEnd(text, start + quoteOffset + 1, " \t\r\n\"\\");
+        var isQuoted = quoteOffset >= 0;
+        var contentStart = isQuoted ? start + quoteOffset + 1 : start;
+        var closingQuote = isQuoted ? text.IndexOf(value[quoteOffset], contentStart) : -1;
+        var end = closingQuote >= 0 ? closingQuote + 1 : FindEnd(text, contentStart, " \t\r\n\"\\");
         return end > start ? start..end : null;
     }
 

@@ -18,11 +18,14 @@ public sealed class WireWriter(int capacity = 256)
 
     private const int PredictionSlots = 64;
 
-    // A part's length prefix precedes its body, so space must be reserved before the length is known. This table
-    // predicts the prefix's width: the bytes beyond one that it took last time, by depth and key. After a wrong guess
-    // the body has to be moved.
+    // A nested field (a "part") is written as a key, a length prefix and a body. The prefix is a varint, whose width is
+    // known only once the body has been written. So Begin guesses that the prefix is as wide as it was the last time
+    // for this field, and EndAlways moves the body if the guess was wrong. This table holds the guesses, each as the
+    // prefix's width minus one.
     private PrefixWidthTable _extraPrefixBytes;
     private byte[] _buffer = new byte[Math.Max(1, capacity)];
+
+    // How many parts have been begun and not ended yet.
     private uint _depth;
 
     /// <summary>The protocol level in force: fields that are newer are left out.</summary>
@@ -111,8 +114,9 @@ public sealed class WireWriter(int capacity = 256)
     public WirePart Begin(uint key)
     {
         var start = Length;
-        // Hash the field number and the nesting depth to a slot of the prediction table.
-        var slot = (int)((key / 8 + 11 * _depth) % PredictionSlots);
+        // Hash the field number and the nesting depth to a slot of the prediction table. A collision only costs time.
+        var fieldNumber = key / 8; // The three low bits of a key are its wire type.
+        var slot = (int)((fieldNumber + 11 * _depth) % PredictionSlots);
         _depth++;
         UInt(key);
         var prefixOffset = Length;
@@ -135,9 +139,10 @@ public sealed class WireWriter(int capacity = 256)
     public void EndAlways(WirePart part)
     {
         var length = Length - part.Body;
-        if (length < 0x80 && part.Body == part.Prefix + 1)
+        var hasOneBytePrefix = part.Body == part.Prefix + 1;
+        if (length < 0x80 && hasOneBytePrefix)
         {
-            // Most parts are short.
+            // Fast path: most parts are so short that their length fits in the one byte that was reserved.
             _buffer[part.Prefix] = (byte)length;
             _depth--;
             return;
@@ -153,6 +158,7 @@ public sealed class WireWriter(int capacity = 256)
             _extraPrefixBytes[part.Place] = (byte)extraPrefixBytes;
         }
 
+        // Go back to write the prefix, and then continue after the body.
         Length = part.Prefix;
         UInt((ulong)length);
         Length = bodyOffset + length;

@@ -10,10 +10,10 @@ namespace Ocf.Locks;
 /// members of the view, chosen by hashing the name. No lock is written to disk.
 /// </summary>
 /// <remarks>
-/// Each node remembers the locks granted to its own clients. So a new master that has collected the locks of all
-/// members knows every lock, provided that the lease (<see cref="Tenure"/>) of every node outside the view is over, and
-/// it grants nothing before then. This one procedure recovers from the loss of a member, of a master and of the
-/// network.
+/// Each node remembers the locks granted to its own clients. So a new master rebuilds its table by collecting the locks
+/// of all members. Clients on a node outside the view may still hold locks until that node's lease
+/// (<see cref="Tenure"/>) is over, so the master grants nothing before then. This one procedure recovers from the loss
+/// of a member, of a master and of the network.
 /// <para>
 /// In each view, a master starts closed. When a member first needs it, it collects the locks of all members, and then
 /// <i>opens</i>: it starts granting. Between nodes, a request is called an <i>order</i>, and the master's answer a
@@ -202,7 +202,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 break;
         }
 
-        // At such a level the other members cannot be asked for their locks.
+        // At a protocol level without locks, the other members cannot be asked for theirs.
         if (_isProtocolLevelTooLow) _lists.AnswerWithLocalLocks(_localLister, input.Now, effects);
 
         // This node opens as a master once it has every member's locks, and no other node can hold any.
@@ -313,7 +313,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         var isFromLaterView = message.View.CompareTo(_viewState?.View.Id ?? ViewId.None) > 0;
         if (isFromLaterView) DeferMessage(from, message);
         if (_viewState is null || message.View != _viewState.View.Id) return;
-        // Posted messages are numbered. One after a gap is dropped unchecked, because it may build on a lost message.
+        // A PostedMessage has a sequence number. If an earlier one is missing, drop this one without validating it: it
+        // may depend on the missing message, and so look invalid although its sender is correct.
         if (message is PostedMessage next && !_outbox.IsNextInSequence(from, next)) return;
         if (!ValidateMessage(from, message, _viewState, effects)) return;
         if (message is PostedMessage posted)
@@ -368,8 +369,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
 
     /// <summary>
     /// Checks a message of the current view before its handler runs, and returns whether it may be handled. A message
-    /// that is wrong in itself is rejected. One that contradicts this node's state is only disputed, because a third
-    /// node may be the cause. Both report the sender.
+    /// that no correct node would send is reported as invalid. A message that only contradicts this node's state is
+    /// reported as inconsistent, because a third node may be the cause.
     /// </summary>
     private bool ValidateMessage(NodeId from, LockMessage message, LockViewState viewState, Effects effects)
     {

@@ -111,8 +111,8 @@ internal sealed class LockViewState(
         LocksBrought report =>
             Collector.HasStarted && (!Collector.IsExpectedPart(from, report) || Master.CanRestore(from, report)),
 
-        // Last is an upper bound on the fencing tokens that the sender knows. A member may release a lock at any time,
-        // but may ask for one only once this master is open.
+        // The field Last is the highest fencing token that the sender may know. A member may release a lock at any
+        // time, but may ask for a lock (Ask) only once this master is open.
         LocksOrdered ordered => Master.IsValidToken(ordered.Last)
             && (IsOpen || ordered.Orders.All(order => order.Kind != LockOrderKind.Ask)),
         NameReturned returned => Master.HasDelegated(from, returned) && Master.IsValidToken(returned.Last),
@@ -181,7 +181,7 @@ internal sealed class LockViewState(
     private static IReadOnlyList<OwnedLock> DescribeForDeadlockSearch(IEnumerable<OwnLock> locks, Instant now) =>
     [
         .. locks.Where(ownLock => ownLock.Pending is not null || CanBlockInDeadlock(ownLock))
-            .OrderBy(ownLock => (ownLock.Pending is null, ownLock.BlockedMode is null))
+            .OrderBy(ownLock => (ownLock.Pending is null, ownLock.BlockedMode is null)) // False sorts before true.
             .Take(WaitsTold.MaxWaits)
             .Select(ownLock => new OwnedLock(
                 ownLock.Number,

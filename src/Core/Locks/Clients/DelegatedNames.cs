@@ -14,6 +14,7 @@ internal sealed class DelegatedNames
     /// </summary>
     private const int MaxRetainedNames = 10_000;
 
+    // The names with the tokens of their delegations, in the order in which they are offered for return.
     private readonly LinkedList<(string Name, ulong Token)> _rotation = [];
     private readonly SortedDictionary<string, LinkedListNode<(string Name, ulong Token)>> _byName =
         new(StringComparer.Ordinal);
@@ -21,8 +22,8 @@ internal sealed class DelegatedNames
     public int Count => _byName.Count;
 
     /// <summary>
-    /// The next name to consider returning if there are too many, or else null. Each read moves that name to the end,
-    /// so names are offered in rotation.
+    /// The next name to consider returning to its master; null unless there are too many. Reading this property has a
+    /// side effect: it moves the name to the end of the rotation, so that the next read offers another name.
     /// </summary>
     public string? NextSurplusName
     {
@@ -45,7 +46,9 @@ internal sealed class DelegatedNames
 
     public bool Contains(string name) => _byName.Count > 0 && _byName.ContainsKey(name);
 
-    /// <param name="token">The token of the grant that delegated the name, which identifies this delegation.</param>
+    /// <summary>
+    /// Records a delegation. It is identified by <paramref name="token"/>, the fencing token of the grant that made it.
+    /// </summary>
     public void Add(string name, ulong token)
     {
         Invariant.That(token > 0);

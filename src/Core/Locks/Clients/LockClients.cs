@@ -39,6 +39,8 @@ internal sealed class LockClients(
             _ => throw new InvariantViolation("every request about a lock has a handler"),
         };
         if (response is null) return;
+
+        // The answer to a release is held back until the masters have received the release.
         if (request is ReleaseLock) releases.QueueAnswer(request.Call, response);
         else effects.Answer(request.Call, response);
     }
@@ -55,7 +57,7 @@ internal sealed class LockClients(
 
         Invariant.That(ownLock.Pending is not null && ownLock.Pending.Call == ended.Call);
 
-        // The call that ended is that of a pending conversion. The lock itself stays.
+        // The ended call was a pending conversion, so withdraw only the conversion. The lock itself stays.
         ownLock.Pending.Call = null;
         locks.UnbindCall(ended.Call);
         requests.Withdraw(ownLock, LockOutcome.Cancelled, effects);
@@ -132,6 +134,8 @@ internal sealed class LockClients(
             new TakeLock(open.Name, LockMode.Null, InfiniteTimeout, open.Text, Owner: "") { Call = open.Call };
         var ownLock = locks.Add(key, lockRequest, parent: null, now);
         ownLock.IsPrivileged = open.Needs == ClientAccess.Administer;
+
+        // For a lockspace, IsTry does not mean a try-lock: it tells the master that the lockspace must not exist yet.
         var request =
             new PendingLockRequest(lockRequest.Mode, Flags: default, InfiniteTimeout, encodedRules?.Content, now)
             {
@@ -184,22 +188,26 @@ internal sealed class LockClients(
         Invariant.That(release.Scope <= ReleaseScope.Children && !ownLock.IsOrphan);
         var includesSelf = release.Scope is ReleaseScope.Alone or ReleaseScope.All;
         foreach (var target in includesSelf ? [ownLock] : ownLock.CopyChildren())
-            // A release is clean if a client wants it and leaves no half-finished change. An orphan has no client.
+        {
+            // A release is clean if the lock's client has asked for it. An orphan's client has died, and may have left
+            // a half-finished change.
             requests.Release(target, isClean: !target.IsOrphan, effects);
+        }
+
         return LockTold.ForOutcome(LockOutcome.Done);
     }
 
     /// <summary>
-    /// Closes a lock because its call, or that of an ancestor, has ended. A persistent lock stays as an orphan unless
-    /// its client ended that very call.
+    /// Closes a lock because the call that acquired it, or acquired one of its ancestors, has ended. A granted
+    /// persistent lock stays as an orphan, unless a living client has ended the lock's own call.
     /// </summary>
     private void CloseLock(OwnLock ownLock, CallEnded ended, Effects effects)
     {
         if (ownLock.IsOrphan) return;
         foreach (var child in ownLock.CopyChildren()) CloseLock(child, ended, effects);
 
-        // The lock's call needs a final answer only if it is still open: an ancestor's call has ended, and the client
-        // is alive. Detach marks the lock as an orphan in any case.
+        // If a living client has ended an ancestor's call, this lock's own call is still open and needs a final answer.
+        // Detach sends that answer, and in any case marks the lock as an orphan.
         var isOwnCall = ownLock.AcquireRequest.Call == ended.Call;
         LockOutcome? finalAnswer = isOwnCall || ended.HasDied ? null : LockOutcome.Released;
         requests.Detach(ownLock, finalAnswer, effects);

@@ -5,8 +5,9 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The state that this node sends to each master of a new view, on request, so that the master can rebuild its table:
-/// the locks of local clients, and the values that this node knows as the previous master of a name.
+/// Hands this node's locks over to the masters of a new view. A master is the member that grants the locks of a name,
+/// and it rebuilds its table by asking every member. The answer has the granted locks of this node's clients, and the
+/// values (the data stored with each name) of the names that this node mastered before.
 /// </summary>
 /// <param name="values">
 /// The lock values that this node knows from an earlier view, in which it was their master.
@@ -16,7 +17,10 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
     // By the master's node index; null until that master has asked.
     private readonly HandoverSnapshot?[] _snapshots = new HandoverSnapshot?[view.Nodes.IndexLimit];
 
-    /// <summary>The values that no master has fetched. They are kept for the masters of the next view.</summary>
+    /// <summary>
+    /// The values that no master has fetched: all values for a master that never asked, and the unsent rest for a
+    /// master that did. They are kept for the masters of the next view.
+    /// </summary>
     public IReadOnlyList<BroughtValue> UnfetchedValues =>
     [
         .. values.Where(value => _snapshots[LockMasterSelector.MasterOf(value.Name, view).Index] is null),
@@ -58,8 +62,11 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
             var partValues = new List<BroughtValue>();
             var itemCount = locks.Length + values.Length;
             var nextIndex = Math.Min(startIndex, itemCount);
-            for (var bytes = 0; nextIndex < itemCount && bytes < TargetMessageBytes
-                && partLocks.Count + partValues.Count < LockLimits.Parts; nextIndex++)
+            var bytes = 0;
+            bool HasRoom() => bytes < TargetMessageBytes && partLocks.Count + partValues.Count < LockLimits.Parts;
+
+            // An index below locks.Length is a lock, which is skipped if it has been released since the snapshot.
+            for (; nextIndex < itemCount && HasRoom(); nextIndex++)
             {
                 if (nextIndex >= locks.Length)
                 {
@@ -69,6 +76,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
                 }
                 else if (locks[nextIndex] is { IsRemoved: false, Mode: { } mode } ownLock)
                 {
+                    // A lock that keeps a copy of the newest value for its master (a witness) reports that copy.
                     var value = ownLock.WitnessedValue ?? ownLock.Value;
                     partLocks.Add(new BroughtLock(
                         ownLock.Number, ownLock.Key, mode, ownLock.Token, value, ownLock.AcquireRequest.Range,
@@ -81,8 +89,8 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
             _sentItemCount = Math.Max(_sentItemCount, nextIndex);
             Invariant.That(nextIndex > startIndex || nextIndex == itemCount);
             Invariant.That(partLocks.Count + partValues.Count <= LockLimits.Parts);
-            return new LocksBrought(
-                view, startIndex, nextIndex, nextIndex == itemCount, partLocks, partValues, lastSpoilt);
+            var isLast = nextIndex == itemCount;
+            return new LocksBrought(view, startIndex, nextIndex, isLast, partLocks, partValues, lastSpoilt);
         }
 
         private static int EstimateBytes(string name, LockValue value) =>

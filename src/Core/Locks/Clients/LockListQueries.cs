@@ -14,8 +14,8 @@ namespace Ocf.Locks;
 internal sealed class LockListQueries
 {
     /// <summary>
-    /// The size of the window: only this many of the oldest queries are sent to the members at a time, because a link
-    /// that overflows ends the view.
+    /// The size of the window: only this many of the oldest queries are sent to the members at a time. More could
+    /// overflow the send queue of a link, which would end the view.
     /// </summary>
     private const int MaxQueriesInFlight = 16;
 
@@ -92,7 +92,7 @@ internal sealed class LockListQueries
         effects.Answer(query.Request.Call, new LocksListed(locks, isMore, awaitedNodes));
     }
 
-    /// <summary>Whether a member's answer is plausible: its query is closed, or still waits for that member.</summary>
+    /// <summary>Whether a member's answer is plausible: the query has ended, or still waits for that member.</summary>
     public bool IsExpectedAnswer(NodeId from, LockListTold response) =>
         response.Number <= _lastQueryNumber
             && (!_openQueries.TryGetValue(response.Number, out var query) || query.IsWaitingFor(from));
@@ -105,7 +105,7 @@ internal sealed class LockListQueries
         private readonly List<LockSeen> _reportedLocks = [];
         private NodeSet _pendingMembers;
 
-        // The last name up to which every member's answer is complete; null if no answer was truncated.
+        // The last key up to which every member's answer is complete; null if no answer was truncated.
         private string? _completeUpToKey;
 
         public ListLocks Request => request;
@@ -147,19 +147,19 @@ internal sealed class LockListQueries
             return _pendingMembers.IsEmpty;
         }
 
-        /// <summary>Returns as many names as fit in one answer, each with all its reported locks.</summary>
+        /// <summary>Returns the locks of as many keys as fit in one answer, and whether more keys follow.</summary>
         public (IReadOnlyList<LockSeen> Locks, bool IsMore) BuildResult()
         {
             Invariant.That(!IsInFlight && !IsWithdrawn);
             var locks = new List<LockSeen>();
-            // Each group holds the locks of one name.
+            // Each group holds the locks of one key.
             foreach (var group in _reportedLocks.GroupBy(each => each.Key)
                 .OrderBy(each => each.Key, StringComparer.Ordinal))
             {
                 var mayBeIncomplete = _completeUpToKey is not null && SortsAfter(group.Key, _completeUpToKey);
                 var exceedsPage = locks.Count + group.Count() > LocksListed.MaxLocks;
 
-                // The first name is always included, even if it must be cut off, so that paging makes progress.
+                // The first key is always included, even if its locks must be cut off, so that paging makes progress.
                 if (locks.Count > 0 && (mayBeIncomplete || exceedsPage))
                     return (locks, true);
                 locks.AddRange(group.Take(LocksListed.MaxLocks));

@@ -24,14 +24,16 @@ internal sealed class LockPurges(
         var parent = locks.FindAcquiredBy(request, request.Parent) is { Mode: not null } granted ? granted : null;
         var isParentMissing = request.Parent != 0 && parent is null;
 
-        // Without a name, everything below the parent is purged. The empty key stands for the default lockspace.
+        // The request selects one lock name, or with an empty name every lock below the parent. Without a parent, that
+        // is the default lockspace (the namespace of locks that name no other), whose key is empty.
+        var hasName = request.Name != "";
         var parentPrefix = parent?.ChildKeyPrefix;
-        var key = request.Name == "" ? parentPrefix ?? "" : LockKey.Combine(parentPrefix, request.Name);
+        var key = hasName ? LockKey.Combine(parentPrefix, request.Name) : parentPrefix ?? "";
         var members = view?.Nodes ?? NodeSet.Empty;
         var nodes = members.Where(node => request.Node == "" || context.Configuration.FindNode(request.Node) == node);
         if (isParentMissing)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.ParentNotGranted));
-        else if (request.Name != "" && LockRequestValidator.Validate(request.Name, key) is { } error)
+        else if (hasName && LockRequestValidator.Validate(request.Name, key) is { } error)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.Invalid, error));
         else if (view is null || _openPurges.Count == MaxOpenPurges)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.Unavailable));
@@ -43,8 +45,7 @@ internal sealed class LockPurges(
             Invariant.That(_openPurges.Count < MaxOpenPurges && (nodes - view.Nodes).IsEmpty);
             _lastPurgeNumber++;
             _openPurges.Add(new Purge(_lastPurgeNumber, request.Call) { PendingMembers = nodes });
-            effects.Send(
-                nodes, new PurgeWanted(view.Id, _lastPurgeNumber, key, IsOnlyBelow: request.Name == "", request.Text));
+            effects.Send(nodes, new PurgeWanted(view.Id, _lastPurgeNumber, key, IsOnlyBelow: !hasName, request.Text));
         }
     }
 
@@ -59,8 +60,9 @@ internal sealed class LockPurges(
     }
 
     /// <summary>
-    /// Releases the orphans of this node that a member's request selects: those below its key, and those with that key
-    /// unless <c>IsOnlyBelow</c> is set. A nonempty text selects only the locks whose client gave that description.
+    /// Releases the orphans on this node that a member's request selects. It selects the descendants of the request's
+    /// key, and also the locks with that very key unless <c>IsOnlyBelow</c> is set. If the request has a <c>Text</c>,
+    /// it selects only the locks whose client described itself with that text.
     /// </summary>
     public void OnPurgeRequest(NodeId from, PurgeWanted request, Effects effects)
     {
@@ -75,7 +77,7 @@ internal sealed class LockPurges(
         foreach (var orphan in orphans) requests.Release(orphan, isClean: false, effects);
         Invariant.That(orphans.All(orphan => orphan.IsRemoved));
 
-        // The reply is held back until the masters of these locks have received the releases.
+        // The reply is held back until the masters (the members that grant these locks) have received the releases.
         releases.QueuePurgeReply(from, new PurgeDone(request.View, request.Number, orphans.Length));
     }
 

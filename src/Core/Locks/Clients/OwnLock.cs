@@ -48,7 +48,8 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
         Lockspace is { } space ? new EncodedLockspaceRules(space.Value.Content) : EncodedLockspaceRules.Default;
 
     /// <summary>
-    /// The prefix of the keys of this lock's children. In a lockspace, each key includes the lockspace's masters.
+    /// The prefix of the keys of this lock's children. A lockspace may list the nodes that can be its masters. That
+    /// list is made part of each child's key, so that the key alone determines the child's master.
     /// </summary>
     public string ChildKeyPrefix => IsLockspace ? key + Rules.Masters : key;
 
@@ -78,8 +79,9 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
     public LockValue? WitnessedValue { get; set; }
 
     /// <summary>
-    /// The newest value; null if a writer may have changed the value unseen. Modes above <c>ConcurrentRead</c> keep
-    /// other clients from setting the value, so a lock in such a mode always has the newest.
+    /// The name's newest value; null if this lock cannot know it. A mode stronger than <c>ConcurrentRead</c> keeps
+    /// other clients from writing, so <see cref="Value"/> is then current. In a weaker mode, only a
+    /// <see cref="WitnessedValue"/> is.
     /// </summary>
     public LockValue? NewestValue => Mode > LockMode.ConcurrentRead ? Value : WitnessedValue;
 
@@ -141,9 +143,9 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
     }
 
     /// <summary>
-    /// Adjusts the lock for a view change during a conversion, which the previous master may already have acted on. The
-    /// lock keeps only the mode that is safe whatever the outcome was. It also keeps the value that the conversion was
-    /// to write, until the next master has it.
+    /// Adjusts a lock whose conversion was sent but not answered when the view changed. The previous master may or may
+    /// not have acted on the conversion, so the lock keeps only a mode that is safe in both cases. The value that the
+    /// conversion was to write is applied here, so that the next master gets it.
     /// </summary>
     public void DemoteForViewChange()
     {
@@ -155,7 +157,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock acquireRequest,
         if (request.Mode.IsNoStrongerThan(mode)) Demote(request.Mode);
         // The master may have demoted the lock to end a deadlock.
         else if (request.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);
-        // The master may have left the held mode, or granted the requested or the alternative one.
+        // The master may have kept the held mode unchanged, or granted the requested or the alternative one.
         else Demote(GetModeCommonToAllOutcomes(mode, request));
     }
 

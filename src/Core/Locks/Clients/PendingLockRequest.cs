@@ -2,7 +2,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>A client's pending request to acquire or convert a lock.</summary>
+/// <summary>
+/// A client's pending request to acquire a lock, or to convert a held lock to another mode. The request is decided by
+/// the master, which is the member that grants the lock's name. It stays unsent until that master is ready.
+/// </summary>
 /// <param name="Timeout">
 /// How long the request may wait. Zero makes it a try-lock, and a negative value waits forever.
 /// </param>
@@ -16,8 +19,10 @@ internal sealed record PendingLockRequest(
     /// </summary>
     public static readonly TimeSpan Grace = TimeSpan.FromMilliseconds(200);
 
-    // Since when no master has known of the request, and the total length of earlier such periods.
+    // Since when the request has been unsent; null while a master has it.
     private Instant? _unsentSince = RequestedAt;
+
+    // The total time that the request had spent unsent when it was last sent.
     private TimeSpan _pausedDuration;
 
     /// <summary>The request's sequence number within this incarnation of the node.</summary>
@@ -53,10 +58,12 @@ internal sealed record PendingLockRequest(
     /// <summary>Returns the current deadline of the wait; null if there is none.</summary>
     public Instant? ComputeDeadline()
     {
-        if (Timeout < TimeSpan.Zero || Timeout > TakeLock.MaxPatience) return null;
+        var waitsForever = Timeout < TimeSpan.Zero || Timeout > TakeLock.MaxPatience;
+        if (waitsForever) return null;
         if (IsTry) return RequestedAt + TryLockTimeout;
 
-        // Time spent without a master extends the timeout, by at most the grace period.
+        // Time spent unsent extends the timeout, by at most Grace. While the request is still unsent, that time is not
+        // known yet, so the full Grace is assumed.
         var extension = IsSent && _pausedDuration < Grace ? _pausedDuration : Grace;
         return RequestedAt + Timeout + extension;
     }

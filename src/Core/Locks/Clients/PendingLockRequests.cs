@@ -18,7 +18,8 @@ namespace Ocf.Locks;
 /// data that is stored with the name), it is <i>irrevocable</i>, because other clients may read that value.</item>
 /// <item>The master's decision completes it, and the client is answered.</item>
 /// </list>
-/// A lock that no client holds any more is an <i>orphan</i>. A persistent lock can stay in the table as one.
+/// A lock that no client holds any more is an <i>orphan</i>. A persistent lock can stay in the table as one. A message
+/// to a master is an <i>order</i>. A <i>lockspace</i> is a namespace of locks, which a client opens by locking it.
 /// </remarks>
 /// <param name="tryLockTimeout">How long a try-lock waits for its master.</param>
 internal sealed class PendingLockRequests(
@@ -97,6 +98,8 @@ internal sealed class PendingLockRequests(
         // Releasing the last child of an orphaned parent has released the parent too; see ReleaseIfUnneeded.
         if (ownLock.IsRemoved) return;
         Invariant.That(!ownLock.HasChildren);
+
+        // The client of an unclean release learns that it never got the lock, or else that it has lost it.
         var uncleanOutcome = ownLock.Mode is null ? LockOutcome.Unavailable : LockOutcome.Lost;
         Detach(ownLock, isClean ? LockOutcome.Released : uncleanOutcome, effects);
         // A client holds a special lock for as long as it has a lockspace open, so this release closes the lockspace.
@@ -339,8 +342,8 @@ internal sealed class PendingLockRequests(
     }
 
     /// <summary>
-    /// Sends the release of a lock to its master. If the master is not open yet, the release carries the newest value,
-    /// because the master might otherwise never learn of the lock and would mark the value stale.
+    /// Sends the release of a lock to its master. A master that is not open yet is still collecting the locks, and may
+    /// never see this one. So the release then carries the lock's newest value, which would otherwise count as stale.
     /// </summary>
     private void SendRelease(OwnLock ownLock, bool isClean, Effects effects)
     {
@@ -352,6 +355,8 @@ internal sealed class PendingLockRequests(
 
         // An unclean end of a writer may leave a half-finished change, which makes the value stale.
         var isUncleanWriter = !isClean && ownLock.Mode?.IsSoleWriter() == true;
+
+        // Record the release if the master may miss a change. That includes a pending write, which may not arrive.
         if (isUncleanWriter || writesValue) locks.RecordUncleanRelease(ownLock);
 
         // Without a lease no value is sent, because others may have been granted the lock and have changed the value.

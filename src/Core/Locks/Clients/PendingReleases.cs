@@ -3,16 +3,17 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// Holds back the answers to releases and purges until the masters have received all releases of this node (paper 4.5).
-/// Otherwise a client could report its release to a client on another node, whose request would reach the master first
-/// and find the lock busy.
+/// Holds back the answers to releases and purges (releases of the locks of dead clients) until the masters have
+/// received all releases of this node (paper 4.5). A master is the member that grants the locks of a name. Without the
+/// delay, client A could release a lock and tell client B on another node. B's request could then reach the master
+/// before A's release, and find the lock busy.
 /// </summary>
 internal sealed class PendingReleases(LockOutbox outbox)
 {
-    // Replies whose releases have not been put into numbered messages yet.
+    // Replies whose releases may still be queued in the outbox, so that no receipt can be requested for them yet.
     private readonly List<Reply> _unsentReplies = [];
 
-    // Batches of replies, each of which waits for the masters to confirm the messages up to its marks.
+    // Batches of replies that wait for receipts. A mark says up to which message a master must confirm its receipt.
     private readonly Queue<(ReceiptMark[] Marks, Reply[] Replies)> _awaitingReceipts = [];
 
     public void QueueAnswer(ClientCall call, LockTold response) =>
@@ -40,7 +41,8 @@ internal sealed class PendingReleases(LockOutbox outbox)
     }
 
     /// <summary>
-    /// Sends the waiting replies, because the masters of a new view learn only of the locks that still exist.
+    /// Sends the waiting replies without their receipts. The masters of a new view rebuild their tables from the locks
+    /// that still exist, so they never see a released lock.
     /// </summary>
     public void OnNewView(Effects effects)
     {

@@ -5,8 +5,9 @@ using Ocf.Nodes;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The names that a master has delegated to the only node whose clients use them (paper 4.5). When a client on another
-/// node requests such a name, the master recalls it, and decides itself for as long as the name is shared.
+/// The names that a master has delegated (paper 4.5). A master is the member that grants the locks of a name. If only
+/// one node uses the name, the master lets that node, the delegate, grant the locks itself. When another node sends an
+/// order (a lock request) for the name, the master recalls the name, and keeps it for as long as it is shared.
 /// </summary>
 internal sealed class Delegations(View view)
 {
@@ -14,8 +15,9 @@ internal sealed class Delegations(View view)
     private readonly SharedNames _sharedNames = new(view.Id);
 
     /// <summary>
-    /// The records to pass to the next masters for names that are being recalled. Each names the delegate as a possible
-    /// writer, in case it is lost.
+    /// What the masters of the next view must know about the names that are being recalled, which are those with
+    /// deferred orders. The delegate may have changed the name's value (the data stored with it). So each record names
+    /// the delegate as a possible writer, and the value counts as stale if the delegate is lost.
     /// </summary>
     public IEnumerable<BroughtValue> ValuesForNextView =>
         from each in _byName
@@ -33,13 +35,15 @@ internal sealed class Delegations(View view)
         _byName.Add(name, new Delegation(@delegate, token));
     }
 
-    /// <summary>Queues a request for a delegated name, and recalls the name.</summary>
-    /// <returns>False if the name is not delegated.</returns>
+    /// <summary>
+    /// If the order's name is delegated, queues the order, and recalls the name unless that has been done already.
+    /// </summary>
+    /// <returns>False if the name is not delegated, so that the caller must handle the order.</returns>
     public bool TryDefer(NodeId from, LockOrder order, LockOutbox outbox, Effects effects)
     {
         if (order.Kind == LockOrderKind.Ask) _sharedNames.RecordRequest(order.Name, from);
         if (_byName.Count == 0 || !_byName.TryGetValue(order.Name, out var delegation)) return false;
-        // The delegate sent this before it learned of the delegation, and handles the request itself.
+        // Drop an order of the delegate: it was sent before the delegation arrived, and the delegate now handles it.
         if (from == delegation.Delegate) return true;
         Invariant.That(MayDelegate(order.Name));
         if (delegation.DeferredOrders.Count == 0)
@@ -68,8 +72,8 @@ internal sealed class Delegations(View view)
     public void OnSharingTimer(Effects effects) => _sharedNames.OnTimer(effects);
 
     /// <summary>
-    /// Whether a previous master's record only names a delegate that is still a member. Such a record is ignored,
-    /// because that delegate reports its own state.
+    /// Whether a record from a previous master's <see cref="ValuesForNextView"/> must be ignored, because the delegate
+    /// that it names is still a member in the same incarnation. That delegate reports the name's real state itself.
     /// </summary>
     public static bool IsOutdated(BroughtValue previous, View view) =>
         // Lock number zero marks the placeholder for an unknown writer, and Life is the incarnation of its node.

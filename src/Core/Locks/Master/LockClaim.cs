@@ -47,14 +47,15 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     public bool IsNotifiedOfEachRequest => Flags.HasAny(LockFlags.NotifyOfEach);
 
     /// <summary>
-    /// For a holder that is notified of each request: the highest <see cref="RequestNumber"/> among the waiters that
-    /// have been checked for it since its grant. Only waiters with a higher number are new to it.
+    /// Used with <see cref="IsNotifiedOfEachRequest"/>: the <see cref="RequestNumber"/> of the newest waiter that the
+    /// master has compared with this holder since its grant. The holder is notified only of newer waiters.
     /// </summary>
     public ulong LastNotifiedRequest { get; set; }
 
     /// <summary>
-    /// Whether the claim holds the whole name in mode <c>Null</c> or <c>ConcurrentRead</c>. Only these modes allow
-    /// another client to change the name's value, so only they need <see cref="IsWitness"/> to vouch for their copy.
+    /// Whether the claim can be a witness, which is a claim that keeps a copy of the name's value (the data stored with
+    /// the name) for the master. It must hold the whole name in mode <c>Null</c> or <c>ConcurrentRead</c>. A stronger
+    /// mode keeps other clients from changing the value, so such a claim's copy is the newest anyway.
     /// </summary>
     public bool CanBeWitness => range is null && Mode <= LockMode.ConcurrentRead;
 
@@ -64,8 +65,8 @@ internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
     public bool IsWitness { get; set; }
 
     /// <summary>
-    /// Whether the claim may bypass the queue order. A range lock always may, because it may not overlap the other
-    /// waiters.
+    /// Whether the claim may be granted before the claims that are queued ahead of it. A claim for a range always may,
+    /// because those claims may want other ranges.
     /// </summary>
     public bool MayBypassQueue => range is not null || Flags.HasAny(LockFlags.NoOrder | LockFlags.Expedite);
 

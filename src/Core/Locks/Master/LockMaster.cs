@@ -33,7 +33,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     // The names in use that this node decides: those that it masters and has not delegated, and those delegated to it.
     private readonly SortedDictionary<string, MasteredName> _names = new(StringComparer.Ordinal);
 
-    // The names that this master has delegated to other nodes. The parameter "delegated" is the opposite direction.
+    // The names that this master has delegated to other nodes.
     private readonly Delegations _delegations = new(view);
     private readonly LockNotifier _notifier = new(outbox);
 
@@ -230,6 +230,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     public void OnTimer(MasterAlarm timer, Effects effects)
     {
         Invariant.That(timer.View == view.Id);
+
+        // The master's only other timer is the one that checks which names are still shared.
         if (timer is not WitnessesDue witnessTimer)
         {
             _delegations.OnSharingTimer(effects);
@@ -256,7 +258,8 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         Invariant.That(claim.RequestedMode is null && entry.DeferredOrders is null);
         claim.Flags = (LockFlags)order.Flags;
         claim.Signal = order.Signal;
-        claim.RequestNumber = IssueToken(); // The token counter also serves to number the requests.
+        // A request needs a growing number, so it draws one from the token counter although it is no grant.
+        claim.RequestNumber = IssueToken();
 
         // The name may represent a lockspace, whose rules can refuse the client.
         if (LockKey.IsLockspace(entry.Name) && entry.AdmitToLockspace(order, claim.RequestNumber) is { } refusal)
@@ -340,9 +343,9 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         && LockKey.GetMasters(entry.Name).IsEmpty;
 
     /// <summary>
-    /// Whether a writer that no member has reported was released with all its changes known to its master. That is so
-    /// if its node is a member in the same incarnation (<c>Life</c>), and all locks that ended uncleanly there have
-    /// lower numbers.
+    /// Whether a writer's lock, which no member has reported any more, ended with all its changes known to its master.
+    /// Its node must still be a member in the same incarnation (<c>Life</c>), or the writer may have crashed. And its
+    /// number must be above that of every lock that has ended uncleanly on that node.
     /// </summary>
     private bool WasReleasedCleanly(ProgramCall writer) =>
         view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life

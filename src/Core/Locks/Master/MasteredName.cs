@@ -64,8 +64,8 @@ internal sealed class MasteredName(string name)
     {
         Invariant.That(inherited.Name == name);
         Value = LockValue.PickNewer(Value, inherited.Value);
-        // Once any report has named no writer, that stands. Such a report can come from a lock that has ended since the
-        // previous master listed it as the writer, and is then the more recent one.
+        // If an earlier report named no writer, keep that. The previous master may still list a writer whose lock has
+        // ended since, and the report of that end, which names no writer, is the more recent of the two.
         var hasNoWriter = _inherited is { } earlier && earlier.Writer == default;
         _inherited = new BroughtValue(name, Value, hasNoWriter ? default : inherited.Writer);
     }
@@ -113,7 +113,9 @@ internal sealed class MasteredName(string name)
     /// <param name="wasReleasedCleanly">
     /// Whether a writer that is gone has reported all its changes to its master.
     /// </param>
-    /// <returns>True if a value that a client wrote is known to be current only thanks to a witness.</returns>
+    /// <returns>
+    /// For the statistics: true if a witness has saved a value that a client wrote from being marked stale.
+    /// </returns>
     public bool FinishRecovery(Func<ProgramCall, bool> wasReleasedCleanly)
     {
         Invariant.That(!Queue.HasWaiter && WitnessTimerId == 0);
@@ -124,8 +126,10 @@ internal sealed class MasteredName(string name)
         if (isCurrentWithoutWitness) return false;
         if (!HasWitness) Value = Value with { IsStale = true };
 
-        // Version zero means that the value was never written. The value of a lockspace only holds its rules.
-        return Value is { IsStale: false, Version: > 0 } && !LockKey.IsLockspace(name);
+        // The value is now stale unless a witness has saved it. A value that was never written (version zero) does not
+        // count, and neither does that of a lockspace (a namespace of locks), which only holds its rules.
+        var wasWrittenByClient = Value.Version > 0 && !LockKey.IsLockspace(name);
+        return wasWrittenByClient && !Value.IsStale;
     }
 
     /// <summary>
@@ -172,9 +176,11 @@ internal sealed class MasteredName(string name)
         Invariant.That(LockKey.IsLockspace(name) && order.Mode == LockMode.Null);
         if (!Queue.IsEmpty)
         {
-            // The lockspace exists. In such an order, IsTry demands a new lockspace, and Value has the rules that the
-            // client expects, or is null if it accepts any.
-            if (order.IsTry) return LockOutcome.Exists;
+            // The lockspace exists. In an order to open a lockspace, IsTry means that it must not exist yet.
+            var demandsNewLockspace = order.IsTry;
+            if (demandsNewLockspace) return LockOutcome.Exists;
+
+            // The order's Value has the rules that the client expects, or is null if the client accepts any.
             var hasSameRules = (order.Value ?? Value.Content) == Value.Content;
             return hasSameRules ? null : LockOutcome.Mismatch;
         }

@@ -9,11 +9,11 @@ namespace Ocf.Locks;
 /// </summary>
 internal sealed class WaitGraph
 {
-    // What the clients' nodes have reported about each lock. Its Owner is its transaction, and its Turn the number of
-    // its pending request, or zero.
+    // What the clients' nodes have reported about each lock. Owner names the lock's transaction, and is empty if there
+    // is none. Turn is the number of the lock's pending request, or zero if its client does not wait.
     private readonly SortedDictionary<ProgramCall, OwnedLock> _locks = [];
 
-    // What the masters have reported: for each waiting lock, the locks that it waits for.
+    // For each waiting lock, the locks that it waits for, as reported by the members that grant them (the masters).
     private readonly SortedDictionary<ProgramCall, List<ProgramCall>> _waits = [];
 
     public void Add(ProgramCall id, OwnedLock reported) => _locks[id] = reported;
@@ -37,8 +37,11 @@ internal sealed class WaitGraph
     {
         // A withdrawn request still waits briefly at its master. Ignore it, so that its cycle gets no second victim.
         foreach (var (id, reported) in _locks)
-            if (reported.Turn == 0)
-                _waits.Remove(id);
+        {
+            var isClientWaiting = reported.Turn != 0;
+            if (!isClientWaiting) _waits.Remove(id);
+        }
+
         var cycles = new List<WaitCycle>();
         var successors = new SortedDictionary<ProgramCall, SortedSet<ProgramCall>>();
         foreach (var waiting in _waits.Keys) successors.Add(waiting, FindSuccessors(waiting));
@@ -46,14 +49,16 @@ internal sealed class WaitGraph
         {
             var cycle = FindCycle(successors);
 
-            // The victim is the last in descending order; it is the default if no lock belongs to a transaction.
-            var victim = cycle.Where(id => _locks.TryGetValue(id, out var reported) && reported.Owner != "")
-                .OrderByDescending(id => (_locks[id].Priority, GetTransactionAge(_locks[id].Owner))).LastOrDefault();
+            // Sorting in descending order puts the lowest priority last, and among equals the youngest transaction.
+            var candidates = cycle.Where(id => _locks.TryGetValue(id, out var reported) && reported.Owner != "");
+            var victim = candidates.OrderByDescending(id => (_locks[id].Priority, GetTransactionAge(_locks[id].Owner)))
+                .LastOrDefault();
+            var hasVictim = victim != default;
 
-            // A cycle without a transaction is not reported. It is only broken in the graph, so the search can go on.
-            var removed = victim == default ? cycle[^1] : victim;
-            if (victim != default)
-                cycles.Add(new WaitCycle(victim, [.. cycle.Select(id => (id, GetRequestNumber(id)))]));
+            // A cycle without a transaction has no victim, and is not reported. It is only broken in the graph, so that
+            // the search can go on.
+            var removed = hasVictim ? victim : cycle[^1];
+            if (hasVictim) cycles.Add(new WaitCycle(victim, [.. cycle.Select(id => (id, GetRequestNumber(id)))]));
             var wasRemoved = successors.Remove(removed);
             Invariant.That(wasRemoved);
         }
@@ -72,8 +77,8 @@ internal sealed class WaitGraph
         var successors = new SortedSet<ProgramCall>();
         foreach (var blocker in _waits[waiting])
         {
-            // A reader behind another waiting reader needs only that one's grant, and not the end of its transaction.
-            // If their modes do conflict, a search after that grant finds it.
+            // If the blocker itself waits, assume that only its grant is needed, and not the end of its transaction, as
+            // for a reader queued behind another reader. If the two modes do conflict, a later search finds that.
             if (_waits.ContainsKey(blocker))
             {
                 successors.Add(blocker);

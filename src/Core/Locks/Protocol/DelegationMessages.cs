@@ -3,8 +3,11 @@ using Ocf.Nodes;
 
 namespace Ocf.Locks;
 
-/// <summary>The master recalls a delegated name, because clients on other nodes want to lock it.</summary>
-/// <param name="Delegation">The token of the grant that delegated the name to the receiver.</param>
+/// <summary>
+/// A master recalls a delegated name, because clients on other nodes want to lock it. The master is the member that
+/// grants the locks of a name. It may delegate that job to the only node that uses the name, the delegate.
+/// </summary>
+/// <param name="Delegation">The fencing token of the grant that delegated the name to the receiver.</param>
 [Wire(13, 12), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record NameRecalled(
@@ -13,8 +16,8 @@ public sealed partial record NameRecalled(
 /// <summary>
 /// Returns a delegated name to its master, in as many parts as needed. The return takes effect with the last part.
 /// </summary>
-/// <param name="Delegation">The token of the delegation.</param>
-/// <param name="Last">An upper bound on the tokens that the sender has issued.</param>
+/// <param name="Delegation">The fencing token of the grant that delegated the name to the sender.</param>
+/// <param name="Last">An upper bound on the fencing tokens that the sender has issued.</param>
 /// <param name="Locks">The locks of the sender's clients, with the waiting ones in queue order.</param>
 [Wire(13, 13), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -34,9 +37,14 @@ public sealed partial record NameReturned(
     {
         if (returned.Token > Last) return false;
 
-        // A lock has a token exactly if it was granted. It is granted, or waits with a numbered request.
-        if ((returned.Mode is null) != (returned.Token == 0)) return false;
-        return returned.Wanted is null ? returned.Mode is not null : returned.Asked > 0;
+        // A lock has a token exactly if it was granted.
+        var isGranted = returned.Mode is not null;
+        var hasToken = returned.Token != 0;
+        if (isGranted != hasToken) return false;
+
+        // A waiting lock must have a request number, and any other lock must be granted.
+        var isWaiting = returned.Wanted is not null;
+        return isWaiting ? returned.Asked > 0 : isGranted;
     }
 }
 

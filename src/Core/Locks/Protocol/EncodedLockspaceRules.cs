@@ -5,9 +5,10 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// The <see cref="LockspaceRules"/> encoded as a short text. Every user of a lockspace holds a lock whose value is this
-/// text, so the rules survive the loss of a master like any lock value. The first three characters are the value
-/// length, the fair flag and the restricted flag; each further character is a master's node index.
+/// The <see cref="LockspaceRules"/> of a lockspace (a namespace of locks), encoded as a short text. Every user of the
+/// lockspace holds a lock whose value is this text, so the rules survive the loss of a node like any lock value. The
+/// first three characters are the value length, the fair flag and the restricted flag. Each further character is the
+/// index of a master, which is a node that may grant the lockspace's locks.
 /// </summary>
 internal readonly record struct EncodedLockspaceRules(Payload Content)
 {
@@ -44,7 +45,11 @@ internal readonly record struct EncodedLockspaceRules(Payload Content)
         // The masters are listed in the order of the nodes, so that equal rules always have the same encoding.
         var masters = new List<int>();
         foreach (var node in cluster.MemberNodes)
-            masters.AddRange(rules.Masters.Where(name => name == cluster.NameOf(node)).Select(_ => (int)node.Index));
+        {
+            var timesListed = rules.Masters.Count(name => name == cluster.NameOf(node));
+            masters.AddRange(Enumerable.Repeat((int)node.Index, timesListed));
+        }
+
         return masters.Count == rules.Masters.Count
             ? Encode(rules.ValueLength, rules.IsFair, rules.IsRestricted, masters)
             : null;

@@ -3,21 +3,25 @@ using Ocf.Nodes;
 
 namespace Ocf.Locks;
 
-/// <summary>Chooses the master of a lock name (paper 4.5), from the name and the view alone.</summary>
+/// <summary>
+/// Chooses the master of a lock name, which is the member that grants its locks (paper 4.5). The choice depends only on
+/// the name and the view, so all members agree on it.
+/// </summary>
 internal static class LockMasterSelector
 {
     private const uint FnvOffsetBasis = 2166136261u;
     private const uint FnvPrime = 16777619u;
 
     /// <summary>
-    /// Spreads the names by their hash (FNV-1a) over the members that their lockspace names, or else over all members.
+    /// Picks a node by the name's hash (FNV-1a). The name's lockspace (its namespace) may list the nodes that can be
+    /// masters. The candidates are the listed nodes that are in the view, or all members if there is none.
     /// </summary>
     public static NodeId MasterOf(string name, View view)
     {
         var hash = FnvOffsetBasis;
         foreach (var character in name) hash = unchecked((hash ^ character) * FnvPrime);
 
-        // Each character stands for a master that the lockspace names. Only those in the view count.
+        // Each character encodes one listed node. Count those in the view, and then walk to the one at hash % count.
         var masters = LockKey.GetMasters(name);
         var presentCount = 0u;
         foreach (var master in masters)

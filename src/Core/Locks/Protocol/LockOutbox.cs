@@ -38,7 +38,7 @@ internal sealed class LockOutbox(NodeId self)
     // The view of the last flush, which requests for receipts name.
     private ViewId _view;
 
-    // The masters that have given no receipt for the last release that was sent to them.
+    // The masters that have not yet given a receipt for the last release that was sent to them.
     private NodeSet _unconfirmed;
 
     public NodeId Self => self;
@@ -244,7 +244,6 @@ internal sealed class LockOutbox(NodeId self)
         public ulong SentSerial { get; set; }
 
         /// <summary>The serial up to which the node has given a receipt.</summary>
-
         public ulong AcknowledgedSerial { get; set; }
 
         /// <summary>The serial of the last message for which a receipt was requested.</summary>

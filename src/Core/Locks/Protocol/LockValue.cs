@@ -27,7 +27,8 @@ public readonly partial record struct LockValue(
     {
         var isStale = flags.HasAny(LockFlags.InvalidateValue);
         Invariant.That(token > 0);
-        return content is null && !isStale ? this : new LockValue(content ?? Content, token, isStale);
+        var isUnchanged = content is null && !isStale;
+        return isUnchanged ? this : new LockValue(content ?? Content, token, isStale);
     }
 
     /// <summary>Returns the newer of two copies. Of two with the same version, the one marked stale is newer.</summary>
@@ -69,7 +70,7 @@ public static class LockLimits
     /// </summary>
     public const int OnName = 1024;
 
-    /// <summary>All <see cref="LockFlags"/> together.</summary>
+    /// <summary>All <see cref="LockFlags"/> together: the bit of the highest flag, and every lower bit.</summary>
     public const uint Flags = 2 * (uint)LockFlags.NotifyOfEach - 1;
 
     /// <summary>The length of a client's description of itself.</summary>

@@ -3,9 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>
-/// A client opens a lockspace (paper 4.5) for as long as this request lasts. The answers are those to
-/// <see cref="TakeLock"/>, and locks in the lockspace name this call as their parent. A lockspace exists while a
-/// client on any node has it open, or has left an orphan in it.
+/// A client opens a lockspace, which is a namespace of locks (paper 4.5), for as long as this request lasts. It gets
+/// the same answers as for <see cref="TakeLock"/>. Locks in the lockspace name this call as their parent. A lockspace
+/// exists while a client on any node has it open, or a dead client has left a lock (an orphan) in it.
 /// </summary>
 /// <param name="Rules">
 /// The lockspace is created with these rules, or must have them. Absent: it must exist, and may have any rules.
@@ -33,9 +33,9 @@ public sealed partial record OpenLockspace(
 /// <param name="IsFair">If true, a conversion to a stronger mode never overtakes a waiting conversion.</param>
 /// <param name="IsRestricted">Only users that may administer the cluster can open it.</param>
 /// <param name="Masters">
-/// The nodes that may be master of the lock names in this lockspace, as long as one of them is a member. A node that is
-/// listed twice gets twice as many names. If the list is empty, a name that only one node uses is mastered by that
-/// node, and other names by any member.
+/// The nodes that may be the master of a lock name in this lockspace, that is, grant its locks. The list applies as
+/// long as one of them is a member. A node that is listed twice gets twice as many names. If the list is empty, a name
+/// that only one node uses is mastered by that node, and other names by any member.
 /// </param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]

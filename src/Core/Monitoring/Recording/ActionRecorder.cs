@@ -4,15 +4,20 @@ using Ocf.Groups;
 
 namespace Ocf.Monitoring;
 
-/// <summary>Records the actions that coordinators publish, and remembers why each resource was placed.</summary>
+/// <summary>
+/// Records the resource actions, such as starts and stops, that coordinators have ordered. It reads them from a topic,
+/// which is a stream of events in the replicated state. It also remembers why each resource was placed on its node.
+/// </summary>
 internal sealed class ActionRecorder(ChangeHistory history)
 {
     private const int MaxRecent = 1000;
 
     private readonly Queue<ActionSummary> _recent = new();
 
-    // By resource: the last placement among the actions that are no longer recent.
+    // By resource: the last action that started, promoted or migrated it, among those that have left _recent.
     private readonly SortedDictionary<string, ActionSummary> _olderPlacements = new(StringComparer.Ordinal);
+
+    // Grows whenever the list of actions may have changed.
     private long _changeCount;
 
     public ActionsVersion Version => new(history.Incarnation, _changeCount);
@@ -39,7 +44,8 @@ internal sealed class ActionRecorder(ChangeHistory history)
     public void OnReconfigured()
     {
         _changeCount++;
-        foreach (var id in _olderPlacements.Keys.Where(id => history.Configuration.FindResource(id) < 0).ToArray())
+        bool IsDeleted(string resourceId) => history.Configuration.FindResource(resourceId) < 0;
+        foreach (var id in _olderPlacements.Keys.Where(IsDeleted).ToArray())
             _olderPlacements.Remove(id);
     }
 
@@ -53,7 +59,8 @@ internal sealed class ActionRecorder(ChangeHistory history)
             if (oldest.IsPlacement) _olderPlacements[oldest.Resource] = oldest;
         }
 
-        if (!Topic.HasCaughtUp) return; // The action is older than this incarnation.
+        // While this node catches up with the topic, it reads actions from before its start. They are no new changes.
+        if (!Topic.HasCaughtUp) return;
         history.Add(new(
             ChangeKind.ActionOrdered, action.Node, action.Resource, action.Action,
             $"{action.Action} of {action.Resource} on {action.Node} was ordered: {action.Reason}"));

@@ -37,11 +37,13 @@ internal sealed class AttributeRecorder(ChangeHistory history)
                 UpdateAttribute(removed.Name, null);
         }
 
-        // Only node attributes count, except for those that store the failures of a resource.
         foreach (var (name, value) in changed.Changes)
-            if (name.Scope is AttributeName.Transient or AttributeName.Permanent
-                && FailureMemory.FindResourceId(name) is null)
-                UpdateAttribute(name, value);
+        {
+            // Only node attributes are recorded, and not those among them in which Ocf stores a resource's failures.
+            var isNodeAttribute = name.Scope is AttributeName.Transient or AttributeName.Permanent;
+            if (isNodeAttribute && FailureMemory.FindResourceId(name) is null) UpdateAttribute(name, value);
+        }
+
         _wasCurrent |= changed.IsCurrent;
     }
 

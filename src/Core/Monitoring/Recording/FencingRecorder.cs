@@ -6,17 +6,22 @@ using Ocf.Resources;
 namespace Ocf.Monitoring;
 
 /// <summary>
-/// Records fencing and the checks of its devices. The node that ends an attempt knows the result at once, also without
-/// quorum. The others learn it from the replicated history.
+/// Records fencing attempts and the checks of fence devices in this node's <see cref="ChangeHistory"/>. The node that
+/// ends an attempt records the result at once, even without quorum. The other nodes learn the result from
+/// <see cref="Topic"/>, the replicated stream of fencing events.
 /// </summary>
 internal sealed class FencingRecorder(ChangeHistory history)
 {
-    // The ids of the attempts that were recorded before the replicated history had them.
+    // The ids of the attempts that this node has recorded at once, so that it skips them when they arrive in the topic.
     private readonly List<string> _recordedAttemptIds = [];
+
+    // By device: when it was last checked, and with which result.
     private readonly SortedDictionary<string, (Instant At, bool HasPassed)> _lastChecks = new(StringComparer.Ordinal);
 
-    // The pairs of device and checker that have a result in the history.
+    // The pairs of device and checking node (see MakeCheckKey) for which this incarnation has recorded a result.
     private readonly SortedSet<string> _reportedChecks = new(StringComparer.Ordinal);
+
+    // Why fencing is currently wanted; empty if it is not.
     private string _fencingReason = "";
 
     public TopicFollower Topic { get; } = new(Topics.Fencing, history);
@@ -46,28 +51,37 @@ internal sealed class FencingRecorder(ChangeHistory history)
                 break;
             case FenceEnded ended:
                 var announcement = FenceHistoryWriter.CreateEvent(ended.Entry, cluster);
+
+                // An attempt may never reach the topic, so limit the list by dropping its oldest id.
                 if (_recordedAttemptIds.Count > FenceHistory.Shown) _recordedAttemptIds.RemoveAt(0);
                 _recordedAttemptIds.Add(announcement.Id);
                 foreach (var line in FenceHistory.ParseLine(announcement.Text)) RecordAttempt(line);
                 break;
             case DeviceCheckEnded check:
                 _lastChecks[check.Device] = (now, check.Works);
+
                 // Record each first result after a restart: the previous incarnation may have reported a failure.
-                if (history.PreviousIncarnation != 0 && !_reportedChecks.Contains(MakeCheckKey(check.Device, check.By)))
-                    RecordCheck(check.Device, check.By, !check.Works);
+                var hasRestarted = history.PreviousIncarnation != 0;
+                if (hasRestarted && !_reportedChecks.Contains(MakeCheckKey(check.Device, check.By)))
+                    RecordCheck(check.Device, check.By, hasFailed: !check.Works);
                 break;
             case DeviceDoubted(var index, var doubters, var checker):
-                RecordCheck(cluster.Fencing[index].Id, checker, doubters.Contains(checker));
+                // The doubters are the members whose check of the device has failed.
+                RecordCheck(cluster.Fencing[index].Id, checker, hasFailed: doubters.Contains(checker));
                 break;
         }
     }
 
-    /// <summary>Records the attempts in the replicated history that this node has not recorded already.</summary>
+    /// <summary>Records the attempts in the topic that this node has not recorded already.</summary>
     public void OnEntriesWritten(IReadOnlyList<StateEntry> written)
     {
         foreach (var entry in Topic.ExtractNewEvents(written))
         {
-            var wasRecordedEarly = _recordedAttemptIds.Remove(entry.Data.Unpack<EventHeader>().Publisher);
+            // The header of a fencing event has the attempt's id in the field Publisher.
+            var attemptId = entry.Data.Unpack<EventHeader>().Publisher;
+            var wasRecordedEarly = _recordedAttemptIds.Remove(attemptId);
+
+            // While this node catches up with the topic, it reads attempts from before its start.
             if (wasRecordedEarly || !Topic.HasCaughtUp) continue;
             foreach (var line in FenceHistory.ParseLine(entry.Value)) RecordAttempt(line);
         }
