@@ -38,8 +38,8 @@ internal sealed class OrderGuard(SchedulerModel model)
         if (model.Orders.All is []) return null;
         // If a configuration change has made a clone non-promotable, no order can name its promoted role any more. The
         // demotion of such a clone is therefore checked like a stop.
-        var isPromotedRole =
-            step.Action is AgentAction.Promote or AgentAction.Demote && model.GroupOf(step.Resource).IsPromotable;
+        var changesRole = step.Action is AgentAction.Promote or AgentAction.Demote;
+        var isPromotedRole = changesRole && model.GroupOf(step.Resource).IsPromotable;
         var role = new ResourceRole(step.Resource, isPromotedRole);
         if (step.Action is AgentAction.Start or AgentAction.Promote)
             return FindMissingProvider(role, step.Node, situation);
@@ -82,10 +82,11 @@ internal sealed class OrderGuard(SchedulerModel model)
     {
         var status = situation.Table[node, role.Resource];
         var underWay = situation.UnderWay(role.Resource, node);
-        return role.IsPromoted
-            ? status.State == ResourceState.Unknown || status.State.MayBePromoted() || status.IsFailedPrimary
-                || underWay == AgentAction.Promote
-            : status.State != ResourceState.Stopped || underWay is not (null or AgentAction.Notify);
+        if (role.IsPromoted)
+            return status.State == ResourceState.Unknown || status.State.MayBePromoted() || status.IsFailedPrimary
+                || underWay == AgentAction.Promote;
+        // Any action under way may be activating the resource, except a notification.
+        return status.State != ResourceState.Stopped || underWay is not (null or AgentAction.Notify);
     }
 
     /// <summary>Returns a wait for a provider that the user needs on the node; null if none is missing.</summary>
@@ -153,8 +154,8 @@ internal sealed class OrderGuard(SchedulerModel model)
     }
 
     /// <summary>
-    /// Whether the cluster must not stop the user on that node. The guard does not wait for such a user, which would
-    /// never end; it is left to the scheduler whether its provider may be stopped.
+    /// Whether the cluster is not allowed to stop the user on that node. The guard does not wait for such a user,
+    /// because the wait would never end. The scheduler alone then decides whether the provider may be stopped.
     /// </summary>
     private bool MustNotBeStopped(ResourceRole user, NodeId node, in Situation situation)
     {

@@ -54,6 +54,7 @@ internal sealed class OrphanStopPlanner
     /// <summary>Whether no orphan is left for the cluster to stop.</summary>
     public bool IsSettled => _orphansToStop.Length == 0;
 
+    /// <remarks><c>Status.Fences</c> is true if the orphan's policy for a failed stop is to fence.</remarks>
     /// <summary>Returns the orphans whose stop has failed and whose node must therefore be fenced.</summary>
     public static IEnumerable<Orphan> FindOrphansRequiringFencing(in Situation situation) =>
         situation.Orphans.Count == 0
@@ -65,7 +66,7 @@ internal sealed class OrphanStopPlanner
     public void RemoveStepsWaitingForOrphans()
     {
         _hasDeferredStop = _plan.Actions
-            .Exists(step => step.Action is AgentAction.Stop or AgentAction.Demote && MustWaitForOrphan(step));
+            .Exists(step => (step.Action is AgentAction.Stop or AgentAction.Demote) && MustWaitForOrphan(step));
         _plan.Actions.RemoveAll(MustWaitForOrphan);
     }
 
@@ -93,7 +94,9 @@ internal sealed class OrphanStopPlanner
         if (step.Action is AgentAction.Stop or AgentAction.Demote or AgentAction.MigrateTo)
             return _prerequisiteIds.Contains(resource.Id);
         var role = new ResourceRole(step.Resource, step.Action == AgentAction.Promote);
-        if (step.Action is AgentAction.Start or AgentAction.Promote && _usersToEnd.Contains(role.Index)) return true;
+        var beginsRole = step.Action is AgentAction.Start or AgentAction.Promote;
+        // A user that must end for an orphan does not begin again until the orphan is gone.
+        if (beginsRole && _usersToEnd.Contains(role.Index)) return true;
         // An orphan with the same agent may be this resource under its old name. Reports carry a truncated agent name,
         // so truncate this one in the same way.
         var agent = ResourceStatus.TruncateReason(resource.Agent);
@@ -178,6 +181,7 @@ internal sealed class OrphanStopPlanner
         var isIdleOnAllMembers = idle.Contains(_situation.Members);
         if (isIdleOnAllMembers) return false;
         var group = SchedulerModel.GetOrCreate(_situation.Configuration).GroupOf(resource);
+        // IsPassing means that the group has no lasting obstacle, so its stop will come.
         return _plan.Obstacles[group.Index].IsPassing;
     }
 

@@ -16,7 +16,8 @@ namespace Ocf.Resources;
 /// <para>
 /// A primary is a promoted instance, and a replica an unpromoted one. A rival is a resource or role that is
 /// anti-colocated with another. A <see cref="StopStep"/> identifies a role here: a demotion stands for the promoted
-/// role, and a stop for any role. The hyphenated names in parentheses are the scenarios that test each rule.
+/// role, and a stop for any role. The hyphenated names in parentheses are the scenarios that test each rule. An open
+/// step is one that the schedule contains and that is not done yet; <see cref="StepTracker"/> lists those.
 /// </para>
 /// </remarks>
 internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Plan plan)
@@ -93,9 +94,11 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
 
         // The choice is open while a clone that is to be promoted here still has instances to start elsewhere.
         foreach (var group in model.GroupsByComponent[model.ComponentByResource[step.Resource]])
-            if (steps.HasOpenStep(AgentAction.Promote, group.Members[0].Index, node)
-                && !(steps.GetNodesAwaiting(AgentAction.Start, group.Members[^1].Index) - node).IsEmpty)
-                return true;
+        {
+            if (!steps.HasOpenStep(AgentAction.Promote, group.Members[0].Index, node)) continue;
+            var otherStartingNodes = steps.GetNodesAwaiting(AgentAction.Start, group.Members[^1].Index) - node;
+            if (!otherStartingNodes.IsEmpty) return true;
+        }
         return false;
     }
 
@@ -139,9 +142,12 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
 
     /// <summary>
     /// Whether a promotion waits for another instance to restart. An instance has no promotion score until it runs
-    /// again, so a replica would take over from a primary that is being restarted. That is prevented in two cases. The
-    /// primary is a database that has not failed. Or a related, unmanaged resource runs on its node, which could not
-    /// follow the role and would lose its file system (a-primary-is-recovered-beside-its-unmanaged-user).
+    /// again, so a replica would take over from a primary that is being restarted. The promotion waits in two cases:
+    /// <list type="bullet">
+    /// <item>The restarting primary is a database that has not failed.</item>
+    /// <item>A related, unmanaged resource runs on the restarting node. That resource could not follow the role, and
+    /// would lose its file system (a-primary-is-recovered-beside-its-unmanaged-user).</item>
+    /// </list>
     /// </summary>
     private bool WaitsForRestart(in PlannedAction step)
     {

@@ -19,12 +19,14 @@ public enum ResourceKind
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ResourceDefinition(ResourceKind Kind, string Id)
 {
+    /// <summary>The first part of the agent's name, <c>class:provider:type</c>, such as <c>ocf</c>.</summary>
     public string Class { get; init; } = "";
 
     public string Provider { get; init; } = "";
 
     public string Type { get; init; } = "";
 
+    /// <summary>The meta attributes of a Pacemaker configuration: the options that the cluster itself reads.</summary>
     public IReadOnlyList<AttributeBlock> Meta { get; init; } = [];
 
     public IReadOnlyList<AttributeBlock> Parameters { get; init; } = [];
@@ -36,6 +38,7 @@ public sealed record ResourceDefinition(ResourceKind Kind, string Id)
     /// <summary>The members of a group, or the one resource inside a clone or bundle.</summary>
     public IReadOnlyList<ResourceDefinition> Children { get; init; } = [];
 
+    /// <summary>The containers of a bundle; null for any other resource.</summary>
     public ContainerDefinition? Container { get; init; }
 
     /// <summary>

@@ -5,8 +5,8 @@ namespace Ocf.Resources.Scheduling;
 /// group or clone around the resource. If it is still null, the code that reads it applies a default.
 /// </summary>
 /// <remarks>
-/// A cluster of Ocf sets them from its configuration. Only a CIB has them as text: <c>MetaAttributes</c> reads that,
-/// and <c>ClusterDescription</c> writes it.
+/// An Ocf cluster sets these options directly from its configuration. Only a CIB (Pacemaker's XML configuration) has
+/// them as text, which <c>MetaAttributes</c> reads and <c>ClusterDescription</c> writes.
 /// </remarks>
 internal sealed record ResourceSettings
 {

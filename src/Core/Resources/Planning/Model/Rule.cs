@@ -24,7 +24,8 @@ public sealed record NestedCondition(Rule Rule) : Condition;
 /// <summary>Compares an attribute of the node with a value.</summary>
 /// <param name="Type">How both sides are compared: string, integer, number or version; empty for the default.</param>
 /// <param name="Source">
-/// Whether <paramref name="Value"/> is a literal, or the name of a <c>param</c> or <c>meta</c>.
+/// Whether <paramref name="Value"/> is a literal, or else names the resource's parameter (<c>param</c>) or meta
+/// attribute (<c>meta</c>) that holds the value.
 /// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record AttributeCondition(

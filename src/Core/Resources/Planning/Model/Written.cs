@@ -10,7 +10,7 @@ public static class Written
     /// <summary>A duration with more digits is read as zero.</summary>
     private const int MaxDurationDigits = 15;
 
-    /// <summary>Longer durations are capped at this, which leaves room for callers to add a few.</summary>
+    /// <summary>Longer durations are capped at this, so that callers can add up several without an overflow.</summary>
     private const long MaxSeconds = 1_000_000_000_000_000;
 
     public static bool IsTrue(string text) => text.ToLowerInvariant() is "true" or "on" or "yes" or "y" or "1";

@@ -128,10 +128,11 @@ internal sealed class ClonePlacement(
     /// </summary>
     private bool TryPlaceNext(List<Instance> instances)
     {
-        var placed = _placedCount;
+        var placedCountBefore = _placedCount;
         // An instance that stays may have filled the better node of another.
         KeepRunningInstances(instances, _settings.NodeMax);
-        if (_placedCount > placed) return true;
+        if (_placedCount > placedCountBefore) return true;
+        // Unmanaged instances come first (false sorts before true), because they cannot move.
         var next = instances.Where(each => each.Phase == PlacingPhase.Open)
             .MinBy(each => (Placement.IsManaged(each.Primitives[0]), each.Number));
         if (next is not null) Place(next, _settings.NodeMax);
@@ -282,6 +283,7 @@ internal sealed class ClonePlacement(
         if (_placedCount >= _settings.Max && state.HasQuirk(Quirk.SurplusHasNoLoad))
             foreach (var each in instance.Primitives)
                 each.AssignTo(node: null);
+        // A pinned group occupies its node even if its first member gets no target.
         var occupiedNode = instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : pinnedNode);
         if (occupiedNode is not { } target) return;
         _countByNode[target.Index]++;
@@ -308,19 +310,22 @@ internal sealed class ClonePlacement(
         foreach (var instance in clone.Primitives)
             foreach (var node in state.Nodes)
             {
-                // A negative promotion score is not added if it would keep the instance from running on the node.
                 if (GetAgentScore(instance, node) is not { } score) continue;
                 if (node.IsAvailable) instance.BestPromotionScore = Math.Max(instance.BestPromotionScore, score);
-                if (state.HasQuirk(Quirk.GroupsIgnorePromotionScore) && instance.Parent != clone) continue;
+                var isGroupMember = instance.Parent != clone;
+                if (state.HasQuirk(Quirk.GroupsIgnorePromotionScore) && isGroupMember) continue;
+                // A negative promotion score is not added if it would keep the instance from running on the node.
                 var sum = Score.Add(instance.Scores[node.Index], score);
-                if (sum >= 0 || instance.Scores[node.Index] < 0) instance.Scores[node.Index] = sum;
+                var wouldRuleOutNode = sum < 0 && instance.Scores[node.Index] >= 0;
+                if (!wouldRuleOutNode) instance.Scores[node.Index] = sum;
             }
     }
 
     /// <summary>
     /// Returns the promotion score that the agent has reported on a node; null if none counts for this instance. The
-    /// instances of an anonymous clone share one score per node. An instance that has been probed somewhere, and does
-    /// not run on this node, therefore gets no score if another instance runs here or the clone was never probed here.
+    /// instances of an anonymous clone share one score per node, so the score may belong to another instance. That is
+    /// assumed if this instance has been probed somewhere but does not run on the node, and either another instance
+    /// runs there or the clone was never probed there.
     /// </summary>
     private int? GetAgentScore(Instance instance, Node node)
     {

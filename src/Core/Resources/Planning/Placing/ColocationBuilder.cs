@@ -8,11 +8,14 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 /// <remarks>
 /// In a colocation, the dependent is placed relative to the primary. Nodes with the same value of its attribute count
-/// as one place, so <c>#uname</c>, the node's name, means the same node. If a colocation influences, the dependent's
-/// preferences also affect where the primary is placed.
+/// as one place. If a colocation has <c>Influences</c> set, the dependent's preferences also affect where the primary
+/// is placed. The role <c>Unknown</c> stands for any role.
 /// </remarks>
 internal sealed class ColocationBuilder(ClusterState state)
 {
+    /// <summary>The built-in attribute with the node's name. A colocation by it means the very same node.</summary>
+    private const string SameNode = "#uname";
+
     public void AddAll()
     {
         foreach (var resource in state.Resources) AddGroupColocations(resource);
@@ -26,7 +29,7 @@ internal sealed class ColocationBuilder(ClusterState state)
                     container,
                     Role.Unknown,
                     Score.Infinity,
-                    "#uname",
+                    SameNode,
                     Influences: true));
         foreach (var constraint in state.Input.Colocations)
         {
@@ -52,7 +55,7 @@ internal sealed class ColocationBuilder(ClusterState state)
             Add(new Colocation(
                 Colocation.GroupColocationId, member, Role.Unknown, instance.Children[index - 1], Role.Unknown,
                 Score.Infinity,
-                "#uname", influences));
+                SameNode, influences));
         }
     }
 
@@ -105,7 +108,7 @@ internal sealed class ColocationBuilder(ClusterState state)
     {
         Invariant.That(Math.Abs(score) <= Score.Infinity);
         if (score == 0) return;
-        // An id may stand for several resources. The colocation is ignored if the ids of both sides do.
+        // An id may stand for several resources (a tag). The colocation is ignored if both of its ids do.
         var dependents = state.Resolve(dependent);
         var primaries = state.Resolve(primary);
         if (dependents.Length > 1 && primaries.Length > 1) return;
@@ -115,7 +118,7 @@ internal sealed class ColocationBuilder(ClusterState state)
                     Add(new Colocation(
                         constraint.Id, dependentInstance, GetEffectiveRole(dependentInstance, dependentRole),
                         primaryInstance, GetEffectiveRole(primaryInstance, primaryRole), score,
-                        constraint.NodeAttribute ?? "#uname",
+                        constraint.NodeAttribute ?? SameNode,
                         constraint.Influence ?? dependentInstance.Settings.IsCritical ?? true));
     }
 

@@ -44,7 +44,7 @@ internal sealed class ColocationScores(ClusterState state)
             }
 
             // The colocations of a group or bundle apply only to its first child.
-            if (outer.Kind is ResourceKind.Group or ResourceKind.Bundle && outer.Children[0] != inner) break;
+            if ((outer.Kind is ResourceKind.Group or ResourceKind.Bundle) && outer.Children[0] != inner) break;
             colocations = colocations.Concat(Enumerable.Reverse(outer.PrimaryColocations));
             inner = outer;
         }
@@ -74,6 +74,7 @@ internal sealed class ColocationScores(ClusterState state)
         if (outermost.Parent is { Clone: not null } clone)
             colocations = colocations.Concat(
                 clone.DependentColocations.Where(colocation => AppliesToInstances(colocation, clone)));
+        // Sort as GetPrimaryColocations does, but by the dependent.
         return colocations.Reverse().OrderByDescending(colocation => colocation.Dependent.Priority)
             .ThenByDescending(colocation => colocation.Dependent.Kind)
             .ThenBy(colocation => colocation.Dependent.Id, StringComparer.Ordinal);
@@ -88,17 +89,19 @@ internal sealed class ColocationScores(ClusterState state)
     /// Adjusts the dependent's scores to prefer or avoid the nodes on which the primary has been placed.
     /// </summary>
     /// <param name="isDroppable">
-    /// Whether an optional colocation is dropped if it would leave no node. Such a colocation never keeps a resource
-    /// from running, but it may keep an instance from being promoted.
+    /// Whether an optional colocation is dropped if it would leave no node. This is true when choosing a node, so that
+    /// an optional colocation never keeps a resource from running. It is false when computing a promotion score, so
+    /// such a colocation may keep an instance from being promoted.
     /// </param>
     public void ApplyToDependent(Colocation colocation, int[] scores, bool isDroppable = true)
     {
         Invariant.That(scores.Length == state.Nodes.Count);
-        // In a cycle of colocations the first one decides.
+        // If the primary is still being placed, the colocations form a cycle. Ignore this one, which closes the cycle.
         if (colocation.Primary.Phase == PlacingPhase.Placing) return;
         // An optional positive colocation has no effect on a clone that has an instance for every node.
-        if (colocation.Dependent.HasInstancePerNode && colocation.DependentRole != Role.Promoted
-            && colocation.Score is > 0 and < Score.Infinity) return;
+        var isOptionalAttraction = colocation.Score is > 0 and < Score.Infinity;
+        if (isOptionalAttraction && colocation.Dependent.HasInstancePerNode
+            && colocation.DependentRole != Role.Promoted) return;
         // Pacemaker applies an optional colocation with a clone once for each instance, even for a stopped one.
         if (state.HasQuirk(Quirk.EachInstanceCounts) && isDroppable && Math.Abs(colocation.Score) < Score.Infinity
             && colocation is { Primary.Clone: not null, PrimaryRole: Role.Unknown })
@@ -171,7 +174,8 @@ internal sealed class ColocationScores(ClusterState state)
     }
 
     /// <summary>
-    /// Adds the colocation's score to the nodes that are like the host. Without a host, subtracts it from all nodes.
+    /// Adds the colocation's score to the nodes that share the host's value of the colocation's attribute. If the host
+    /// is null, subtracts the score from all nodes.
     /// </summary>
     private void ApplyToDependent(Colocation colocation, Node? host, int[] scores, bool isDroppable)
     {
@@ -281,7 +285,7 @@ internal sealed class ColocationScores(ClusterState state)
         merged.CopyTo(scores, 0);
         owner?.UpdateBanReasons(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
         // If the dependent is a group, its first member stands for it here. The dependents of the group as a whole are
-        // merged when the group is placed, so remember the group in order to skip them, unless it has one member.
+        // merged when the group is placed, and not here. So remember a group of several members, in order to skip them.
         if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) group = colocation.Dependent;
         var isInEnteredGroup = group is not null && dependent.Parent == group;
         var nestedColocations = dependent.IsPrimitive && !isInEnteredGroup

@@ -25,9 +25,11 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
         Invariant.That(left?.Parent == clone && right?.Parent == clone);
         var leftLead = left.LeadPrimitive;
         var rightLead = right.LeadPrimitive;
-        // Each criterion breaks the ties of the previous one.
+        // Each criterion breaks the ties of the previous one. First come the instances that cannot be moved, and among
+        // them the orphans last.
         var order = MayBePlacedLater(leftLead).CompareTo(MayBePlacedLater(rightLead));
         if (order == 0 && !MayBePlacedLater(leftLead)) order = left.IsOrphan.CompareTo(right.IsOrphan);
+        // Instances that are banned from their node come last. Then the higher promotion score wins, then the rank.
         if (order == 0) order = (GetRank(leftLead) == BannedFromNode).CompareTo(GetRank(rightLead) == BannedFromNode);
         if (order == 0) order = rightLead.BestPromotionScore.CompareTo(leftLead.BestPromotionScore);
         if (order == 0) order = GetRank(leftLead).CompareTo(GetRank(rightLead));
@@ -61,6 +63,7 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
     private bool MayBePlacedLater(Instance instance) => Placement.IsManaged(instance)
         || (_placesBannedLast && instance.IsBlocked && instance.Parent == clone && GetRank(instance) == BannedFromNode);
 
+    /// <summary>Classifies the instance by the first node on which it runs. See the rank constants.</summary>
     private int GetRank(Instance instance) => instance.RunningOn switch
     {
         [var node, ..] when node.IsAvailable => instance.Scores[node.Index] >= 0 ? MayStay : BannedFromNode,

@@ -47,6 +47,7 @@ internal sealed class Preferences(ClusterState state)
         Invariant.That(instance.DiscoveryModes.Length == state.Nodes.Count);
         var appliesHealthScore = (instance.IsPrimitive || instance.Clone is not null)
             && !instance.Meta.GetBoolean("allow-unhealthy-nodes");
+        // A clone with named instances only wraps them. Its instances are admitted one by one.
         var isOptIn = !state.Options.Symmetric
             && instance.Clone is not { HasNamedInstances: true };
         foreach (var node in state.Nodes)
@@ -101,6 +102,10 @@ internal sealed class Preferences(ClusterState state)
     private static int GetRuleScore(Rule rule, Node node) =>
         rule.ScoreAttribute is { } attribute ? node.Attributes.GetScore(attribute) : rule.Score;
 
+    /// <summary>
+    /// Applies a constraint's score to one resource on one node. A constraint about the promoted role only affects the
+    /// choice of the promoted instance.
+    /// </summary>
     private static void Apply(LocationConstraint constraint, Role role, Instance instance, Node node, int score)
     {
         Invariant.That(Math.Abs(score) <= Score.Infinity);
@@ -109,7 +114,7 @@ internal sealed class Preferences(ClusterState state)
             foreach (var target in instance.Primitives.Append(instance))
             {
                 target.AddPromotionPreference(node, score, constraint.Reason);
-                target.HasExclusiveDiscovery |= constraint.Discovery == "exclusive";
+                target.HasExclusiveDiscovery |= constraint.Discovery == LocationConstraint.Exclusive;
             }
 
             return;
@@ -119,8 +124,9 @@ internal sealed class Preferences(ClusterState state)
     }
 
     /// <summary>
-    /// Adds a constraint's score to a resource and its children. In a group only the first member gets it, or it would
-    /// count once per member. A ban applies to every member, because the first one may be unmanaged.
+    /// Adds a constraint's score to a resource and its children. In a group only the first member gets the score, or it
+    /// would count once per member. A ban applies to every member, because the first one may be unmanaged. If
+    /// <paramref name="addsScore"/> is false, only the constraint's discovery setting is recorded.
     /// </summary>
     private static void AddConstraintScore(
         LocationConstraint constraint, Instance instance, Node node, int score, bool addsScore)
@@ -132,13 +138,14 @@ internal sealed class Preferences(ClusterState state)
         // Record whether the resource is probed on this node. Exclusive discovery overrides every other setting.
         instance.DiscoveryModes[node.Index] = constraint.Discovery switch
         {
-            "never" when instance.DiscoveryModes[node.Index] != DiscoveryMode.Exclusive => DiscoveryMode.Hidden,
-            "exclusive" => DiscoveryMode.Exclusive,
+            LocationConstraint.Never when instance.DiscoveryModes[node.Index] != DiscoveryMode.Exclusive =>
+                DiscoveryMode.Hidden,
+            LocationConstraint.Exclusive => DiscoveryMode.Exclusive,
             LocationConstraint.ScoreOnly => instance.DiscoveryModes[node.Index],
             _ when instance.DiscoveryModes[node.Index] == DiscoveryMode.Exclusive => DiscoveryMode.Exclusive,
             _ => DiscoveryMode.Known,
         };
-        instance.HasExclusiveDiscovery |= constraint.Discovery == "exclusive";
+        instance.HasExclusiveDiscovery |= constraint.Discovery == LocationConstraint.Exclusive;
         foreach (var child in instance.Children)
         {
             var isFirst = child == instance.Children[0];

@@ -11,6 +11,8 @@ internal static class ResourceOrder
 {
     public static List<Instance> Sort(ClusterState state)
     {
+        // Order the nodes: the available ones first, and within that by free capacity or by name. A resource's sort key
+        // is its priority, its score where it runs, and then its score on each node in this order.
         var nodes = state.Options.PlacementStrategy == PlacementStrategy.Balanced
             ? state.Nodes.Order(Comparer<Node>.Create(Utilization.CompareFreeCapacity)).ToList()
             : state.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToList();
@@ -38,8 +40,9 @@ internal static class ResourceOrder
 
     /// <summary>
     /// Returns the resource's score on a node, plus those of the resources colocated with it, except dependent clones.
-    /// For those resources, and for a group, an unavailable node has the lowest score. With
-    /// <paramref name="countsAntiColocations"/>, the resources that it avoids count too, as they do in Pacemaker.
+    /// On an unavailable node, each colocated resource counts as minus infinity, and so does a group of several
+    /// members. With <paramref name="countsAntiColocations"/>, the resources that this one avoids count too, as they do
+    /// in Pacemaker.
     /// </summary>
     private static int GetCombinedScore(Instance instance, Node node, bool countsAntiColocations)
     {

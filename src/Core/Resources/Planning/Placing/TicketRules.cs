@@ -25,6 +25,7 @@ internal sealed class TicketRules(ClusterState state)
     private void Apply(TicketConstraint constraint, Instance instance, Role role)
     {
         var ticket = state.Input.Tickets.LastOrDefault(each => each.Id == constraint.Ticket);
+        // If only the promoted role needs the ticket, a demotion is enough, unless the policy demands a stop.
         var isPromotedOnly = role == Role.Promoted && constraint.LossPolicy != "stop";
         if (ticket is { Granted: true, Standby: false }) return;
         // The ticket is granted but in standby, so the loss policy does not apply.

@@ -30,10 +30,13 @@ internal static class Utilization
         var fittingAll = fitting.FindAll(node => Fits(totalNeeds, node));
         if (fittingAll.Count > 0) return fittingAll;
 
+        // No node has room for everything. Fall back on the nodes with the most free capacity.
         var roomiest = fitting.MinBy(node => node, Comparer<Node>.Create(CompareFreeCapacity));
         var roomiestNodes = fitting.FindAll(node => roomiest is not null && CompareFreeCapacity(node, roomiest) == 0);
-        if (!isTransitive || roomiestNodes.MinBy(GetHashSlot) is not { } first) return roomiestNodes;
-        // Pacemaker only prefers the first of the roomiest nodes. If another node scores higher, all stay candidates.
+        if (!isTransitive) return roomiestNodes;
+        if (roomiestNodes.MinBy(GetHashSlot) is not { } first) return roomiestNodes;
+        // Pacemaker picks the first of the roomiest nodes, in the order of its hash table. That is only a preference:
+        // if another node has a higher score, all nodes with room for the instance stay candidates.
         return fitting.Exists(node => instance.Scores[node.Index] > instance.Scores[first.Index])
             ? fitting
             : fitting.FindAll(node => node == first);

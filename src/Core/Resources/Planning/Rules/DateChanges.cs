@@ -41,8 +41,9 @@ internal static class DateChanges
         });
 
     /// <summary>
-    /// The moments at which a condition may change. A missing bound yields <c>now</c>, which the caller ignores. One
-    /// second is added where the result changes only after the bound.
+    /// Returns the moments at which a condition may change. A missing bound yields <c>now</c>, which the caller
+    /// ignores. One second is added where the result changes only after the bound: <c>gt</c> becomes true one second
+    /// after its date, and a range, which includes its end, becomes false one second after the end.
     /// </summary>
     private static long[] GetChangeCandidates(DateCondition date, long now) => date switch
     {

@@ -43,9 +43,9 @@ internal static class DateConditionSyntax
         // A range is either "in_range START to END" or, without a start, "in_range to END".
         if (operation != "in_range") return null;
         var hasStart = date is not null;
-        if (!hasStart && word != "to") return null;
-        if (hasStart && word == "to") return null;
-        if (hasStart && !(words.TryDequeue(out var to) && to == "to")) return null;
+        // After a start, the next word must be "to". Without a start, the word that was already read must be "to".
+        var hasSeparator = hasStart ? words.TryDequeue(out var to) && to == "to" : word == "to";
+        if (!hasSeparator) return null;
         if (!words.TryDequeue(out var end)) return null;
         var endSeconds = ParseDateTime(end) ?? ParseDurationEnd(end, date, words);
         return endSeconds is null ? null : new DateCondition("in_range", date, endSeconds, Specification: null);
