@@ -149,8 +149,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
             return;
         }
 
-        // An enable or a disable is not sent for a group that the cluster file has removed. The exemption decides
-        // that, so that the checkers do not expect the command to take effect either.
+        // An enable or a disable is not sent for a group that the cluster file has removed, because an enable would
+        // start something that no node can stop any more. An exemption permits this omission.
         var isGroupRemoved = _appliedFiles.RemovedGroup == subject;
         if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, isGroupRemoved))
         {

@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Holds the node inputs that are due at the end of the current slot, and releases them in the order that an
-/// <c>IDeliveryOrder</c> chooses.
+/// Lets a search reorder the nodes' inputs. Time is divided into slots of equal length, and each input of a node is
+/// delayed to the end of its slot. This buffer holds the inputs of the current slot, and releases them in the order
+/// that an <c>IDeliveryOrder</c> chooses.
 /// </summary>
 internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
 {
@@ -14,17 +15,18 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
     private readonly List<DueInput> _inputs = [];
     private readonly List<long> _causes = [];
 
-    // The waiting inputs that may be next.
+    // The waiting inputs that may be delivered next.
     private readonly List<DueInput> _enabled = [];
     private long _lastId;
 
-    // Whether an event for a part that no single node owns has been scheduled since the last choice.
+    // Whether an event for a shared part of the world, which no single node owns, was scheduled since the last choice.
     private bool _touchedSharedState;
 
     public int Count => _events.Count;
 
     /// <summary>
     /// Returns the time at which an event is delivered: the end of its slot if it is for a node, and else its due time.
+    /// Also notes whether the event touches shared state.
     /// </summary>
     public long GetDeliveryTime(long time, in ScheduledEvent occurrence)
     {
@@ -75,9 +77,10 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
         _causes.RemoveAt(index);
     }
 
-    // Lists the inputs that may be next. Packets may overtake each other, but of a node's timers, writes and replies
-    // only the first of each kind is enabled. The list is sorted by lane so that it does not depend on the order of
-    // sending; otherwise orders that differ only in independent inputs would continue differently.
+    // Lists the inputs that may be delivered next. A lane holds one node's inputs of one kind and from one sender.
+    // Packets may overtake each other, so all of them are candidates. Timers, writes and replies may not, so only the
+    // first in each lane is. The list is sorted by lane, so that it does not depend on the order of sending. Otherwise
+    // two runs that differ only in the order of independent inputs would continue differently.
     private void FindEnabled()
     {
         _enabled.Clear();

@@ -2,8 +2,12 @@ using Ocf.Groups;
 
 namespace Ocf.Sim;
 
-/// <summary>What one transaction does in the store of one node.</summary>
-/// <param name="Keys">The lists that it reads, and whether it appends to them.</param>
+/// <summary>
+/// The part of an <see cref="AppendTransaction"/> that takes place in the store of one node. Each key of a store holds
+/// a list of values, separated by spaces. The transaction reads some lists, and appends its value to some of those.
+/// </summary>
+/// <param name="Store">The node that has the store.</param>
+/// <param name="Keys">The lists that the transaction reads, and whether it appends to each.</param>
 internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool IsAppended)> Keys)
 {
     private StoreTold? _readResult;
@@ -28,6 +32,7 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
         KeyValuePair.Create<string, IReadOnlyList<string>>(
             GetListName(each.Key), ValueAt(index).Split(' ', StringSplitOptions.RemoveEmptyEntries)));
 
+    /// <summary>The names of the lists to which the transaction appends.</summary>
     public IEnumerable<string> Appends => Keys.Where(each => each.IsAppended).Select(each => GetListName(each.Key));
 
     public void RecordReadResult(StoreTold response)
@@ -36,15 +41,18 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
         _diskNumberAtRead = CurrentDiskNumber;
     }
 
-    public PrepareBranch CreatePrepareRequest(string branch, string value, bool isOnePhase) => new(
-        branch,
-        [.. Keys.Select((each, index) => new StoreRead(each.Key, _readResult?.Entries[index].Version ?? 0))],
-        [
-            .. from each in Keys.Index()
-               where each.Item.IsAppended
-               select new StoreWrite(each.Item.Key, $"{ValueAt(each.Index)} {value}"),
-        ],
-        isOnePhase);
+    /// <summary>
+    /// Creates the request that prepares this part. It names the versions that were read, so that the store can detect
+    /// a conflict, and gives each appended list its new content.
+    /// </summary>
+    public PrepareBranch CreatePrepareRequest(string branch, string value, bool isOnePhase)
+    {
+        var reads = Keys.Select((each, index) => new StoreRead(each.Key, _readResult?.Entries[index].Version ?? 0));
+        var writes = Keys.Index()
+            .Where(each => each.Item.IsAppended)
+            .Select(each => new StoreWrite(each.Item.Key, $"{ValueAt(each.Index)} {value}"));
+        return new(branch, [.. reads], [.. writes], isOnePhase);
+    }
 
     private string GetListName(string key) =>
         _diskNumberAtRead == 0 ? $"{Name}/{key}" : $"{Name}/{key} on disk {_diskNumberAtRead + 1}";

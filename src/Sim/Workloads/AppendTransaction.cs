@@ -5,8 +5,10 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// One transaction of an <see cref="AppendWorkload"/>. It reads from each store in turn, and then carries out the
-/// commands of the transaction monitor. Its client may die before any of these steps.
+/// One transaction of an <see cref="AppendWorkload"/>. It reads from each store in turn, and reports its branches (one
+/// per store) to the cluster's transaction monitor. The monitor runs the two-phase commit: it answers with orders to
+/// prepare, commit or roll back the branches. The client executes those and reports the results, until no orders are
+/// left. It takes one step each time it wakes, and may die before any step.
 /// </summary>
 internal sealed class AppendTransaction(
     AppendWorkload workload,
@@ -34,10 +36,10 @@ internal sealed class AppendTransaction(
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         if (_isOver || answer is not TransactionTold response) return;
+        // The first answer only assigns the transaction's id.
         if (_transactionId == "" && response.Id != "")
         {
             _transactionId = response.Id;
-            // Work schedules the next call of OnWake after a random time.
             workload.WakeAfterThinkTime(this, random);
             return;
         }
@@ -82,6 +84,7 @@ internal sealed class AppendTransaction(
         {
             var reads = parts.SelectMany(each => each.Reads).ToDictionary();
             workload.RecordTransaction(new ListTransaction(value, reads, [.. parts.SelectMany(each => each.Appends)]));
+            // Worked means that the branch has done its work, and is ready to be prepared.
             _reports.AddRange(parts.Select(each =>
                 new BranchReport(
                     each.Name, $"{_transactionId}{TransactionEntries.Separator}{each.Name}", BranchState.Worked)));
@@ -107,8 +110,10 @@ internal sealed class AppendTransaction(
             var state = (answer as BranchTold)?.State ?? BranchState.Unreachable;
             _reports.Add(new BranchReport(order.Participant, order.Branch, state));
             workload.World.Truth.ChangedAspects |= Aspect.Operators;
+            var hangs = random.Below(20) == 0;
+
             // Occasionally a client hangs long enough for a node to restart.
-            workload.WakeAfterThinkTime(this, random, multiplier: random.Below(20) == 0 ? 50 : 1);
+            workload.WakeAfterThinkTime(this, random, multiplier: hangs ? 50 : 1);
         }).Send(request);
     }
 

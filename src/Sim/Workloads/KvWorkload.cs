@@ -78,7 +78,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         {
             var request = _frozenRequests[i];
             if (IsFrozen(request)) continue;
-            // A request that was executed before the freeze only needs its answer.
+            // IsDone means that the copy executed the request before the freeze, so only the answer is outstanding.
             Schedule(delay: 0, request.IsDone ? AnswerArrives : RequestArrives, request);
             _frozenRequests.RemoveAt(i);
             i--;
@@ -186,8 +186,8 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         client.PendingRequest = null;
         if (type == EntryType.Ok) client.RememberResult(request);
         RecordedHistory.RecordCompletion(request, type, error);
-        // An Info entry means an unknown outcome. That operation stays open in the history, so the client goes on under
-        // a new process number.
+        // An Info entry means an unknown outcome. That operation stays open in the history for ever, and a process may
+        // have only one open operation. So the client continues under a new process number that no other client uses.
         if (type == EntryType.Info) client.Process += _workload.Clients;
         ScheduleNextRequest(client, minDelay: 0);
     }

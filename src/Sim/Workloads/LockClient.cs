@@ -10,10 +10,18 @@ namespace Ocf.Sim;
 /// persistent lock, its successor adopts or purges the orphan, and the ledger counts the lock as held in between.
 /// </summary>
 /// <remarks>
+/// <para>
 /// A persistent lock outlives its client, and is then called an orphan. This object also plays the successor: after its
-/// simulated death it connects again. The ledger is the checker to which the client reports what it holds. Requests are
-/// numbered calls on one connection: first those for the ancestors (the lockspace and the parent lock), then the one
-/// for the lock. A test such as <c>random.Below(3) == 0</c> is true one time in three.
+/// simulated death it connects again.
+/// </para>
+/// <para>
+/// The ledger is the checker to which the client reports what it holds. <c>Ledger.Kept</c> reports that the client still
+/// holds the lock without a new grant, and <c>Ledger.Blame</c> reports a violation.
+/// </para>
+/// <para>
+/// Requests are calls on one connection, numbered from 1. The calls for the ancestors (the lockspace and the parent
+/// lock) come first, then the call for the lock. A test such as <c>random.Below(3) == 0</c> is true one time in three.
+/// </para>
 /// </remarks>
 internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSource random, LockPlan plan) : ILockClient
 {
@@ -65,8 +73,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
             _sentinel = new Sentinel(this, node);
             _clientTag = $"{workload.NextValue()}";
         }
-        // With leases, wait until the sentinel's lock is granted. An expiring lease does not affect a request that
-        // still waits, so until then the sentinel would not notice it.
+        // With leases, the main lock is requested only after the loss detector's lock is granted. An expiring lease
+        // affects only granted locks, so a detector that still waits would not notice the loss.
         if (_sentinel is not null && !_isOrphan && HolderExemptions.HasLeases(workload.World.Configuration))
             _sentinel.OnGranted = Acquire;
         else
@@ -143,10 +151,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         {
             SendToNode(plan.CreateAncestorRequest(_call, _clientTag));
         }
-        else if (_isOrphan && (!LockRights.ForMode(_mode ?? LockMode.Null).IsSoleWriter || random.Below(3) == 0))
+        else if (_isOrphan && ShouldPurgeOrphan())
         {
-            // The successor always purges a reader's orphan: if it tried to adopt, it might get the orphan of another
-            // reader, whose own successor would then miss it. A writer's orphan is purged one time in three.
             Purge();
         }
         else
@@ -166,6 +172,13 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         }
     }
 
+    /// <summary>
+    /// Decides whether the successor purges the orphan instead of adopting it. A writer's orphan is purged one time in
+    /// three. A reader's orphan is always purged: an adoption might get the orphan of another reader, whose own
+    /// successor would then find none.
+    /// </summary>
+    private bool ShouldPurgeOrphan() => !LockRights.ForMode(_mode ?? LockMode.Null).IsSoleWriter || random.Below(3) == 0;
+
     private void OnGranted(LockTold response)
     {
         if (_conversion is { Value: { } value }) Ledger.Wrote(plan.Path, value);
@@ -181,16 +194,16 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
 
     private void Convert(LockMode mode)
     {
-        // A writer that converts down stores a new value. Converting up from a writing mode lets no one in, so it
-        // stores none.
+        // A down conversion asks for no right that the client lacks. A writer that converts down lets others in, so it
+        // stores a new value first. A writer that converts up lets no one in, and stores none.
         var oldRights = LockRights.ForMode(_mode ?? LockMode.Null);
         var newRights = LockRights.ForMode(mode);
         var isDownConversion = (oldRights & newRights) == newRights;
         var flags = isDownConversion || oldRights.IsSoleWriter ? LockFlags.None : DrawFlag(ConvertFlags);
         var storesValue = oldRights.IsSoleWriter && isDownConversion && plan.Range is null;
         _conversion = new Conversion(storesValue ? workload.NextValue() : null);
-        // Some flags let the lock end up in another mode than the requested one. The ledger is told of both modes, and
-        // until the answer counts only the rights that they share with the old one.
+        // Some flags let the lock end up in a fallback mode instead of the requested mode. So report both to the
+        // ledger. Until the answer comes, it counts only the rights that the old mode shares with both.
         var fallbackMode = flags switch
         {
             LockFlags.DemoteOnDeadlock => LockMode.Null,

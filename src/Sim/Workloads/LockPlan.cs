@@ -7,7 +7,9 @@ namespace Ocf.Sim;
 /// <summary>
 /// Describes which lock a <see cref="LockClient"/> acquires, and which lockspace and parent lock it needs first.
 /// </summary>
-/// <param name="Path">The lock's name in the ledger. It does not include the rules of the lockspace.</param>
+/// <param name="Path">
+/// The name by which the checker (the lock ledger) identifies the lock, including its lockspace and parent.
+/// </param>
 /// <param name="Space">The rules with which the client opens the lockspace; null for the default lockspace.</param>
 /// <param name="HasParent">The lock is a child of a lock that all clients share.</param>
 internal sealed record LockPlan(
@@ -15,6 +17,7 @@ internal sealed record LockPlan(
 {
     public static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
+    /// <summary>A lock name that is not valid text, such as a file system would use.</summary>
     private static readonly Payload Inode = new(new byte[] { 0, 1, 2, 0xFF });
 
     /// <summary>The binary name that the client sends, if the name is not text.</summary>
@@ -34,20 +37,27 @@ internal sealed record LockPlan(
     /// <param name="node">The node of the client, which may want to be the master of the lockspace.</param>
     public static LockPlan Draw(string name, string node, RandomSource random)
     {
-        var basic = new LockPlan(name, name, Space: null, HasParent: false, Range: null, random.Below(4) == 0);
+        var isPersistent = random.Below(4) == 0;
+        var basic = new LockPlan(name, name, Space: null, HasParent: false, Range: null, isPersistent);
+        var wantsToBeMaster = random.Below(4) == 0;
         var rules = new LockspaceRules(
-            LockLimits.Value, IsFair: true, IsRestricted: false, random.Below(4) == 0 ? [node] : []);
+            LockLimits.Value, IsFair: true, IsRestricted: false, wantsToBeMaster ? [node] : []);
         var rangeStart = (ulong)random.Below(4);
         return random.Below(10) switch
         {
+            // A lock in a named lockspace.
             0 => basic with { Name = "l0", Path = "space:l0", Space = rules },
+            // A child lock with a binary name.
             1 => basic with
             {
                 Name = LockName.Of(Inode.Bytes.Span), BinaryName = Inode, Path = "space:parent > inode", Space = rules,
                 HasParent = true,
             },
-            2 => basic with { Name = "file", Path = "file",
-                Range = new(rangeStart, rangeStart + (ulong)random.Below(3)) },
+            // A lock on a range.
+            2 => basic with
+            {
+                Name = "file", Path = "file", Range = new(rangeStart, rangeStart + (ulong)random.Below(3)),
+            },
             3 or 4 => basic with { Name = "calm", Path = "calm", IsLongHeld = true },
             _ => basic,
         };
@@ -62,10 +72,17 @@ internal sealed record LockPlan(
     }
 
     /// <summary>
-    /// Returns the request for the lockspace or the parent lock. The number of the call gives the level, from 1.
+    /// Returns the request for the lockspace or the parent lock. Calls are numbered from 1, outermost ancestor first, so
+    /// the parent of each call is the call before it.
     /// </summary>
-    public LockRequest CreateAncestorRequest(ClientCall call, string client) => Space is not null && call.Number == 1
-        ? new OpenLockspace("space", Space, IsNew: false, IsAdministrator: false, client) { Call = call }
-        : new TakeLock(
-            "parent", LockMode.ConcurrentWrite, Forever, client, Owner: "", Flags: 0, call.Number - 1) { Call = call };
+    public LockRequest CreateAncestorRequest(ClientCall call, string client)
+    {
+        if (Space is not null && call.Number == 1)
+            return new OpenLockspace("space", Space, IsNew: false, IsAdministrator: false, client) { Call = call };
+        var parentCall = call.Number - 1;
+        return new TakeLock("parent", LockMode.ConcurrentWrite, Forever, client, Owner: "", Flags: 0, parentCall)
+        {
+            Call = call,
+        };
+    }
 }

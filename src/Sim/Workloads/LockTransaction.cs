@@ -17,11 +17,13 @@ internal sealed class LockTransaction(
     private int _acquiredCount;
     private bool _isOver;
 
+    /// <summary>The checker to which clients report what they hold. Its <c>Blame</c> reports a violation.</summary>
     private LockLedger Ledger => workload.World.Locks;
 
     public void Begin()
     {
         _call = node.Clients.Connect(this);
+        // Only one transaction at a time gets a priority above zero. It must never be the victim of a deadlock.
         if (workload.HighestPriorityTransaction is null)
         {
             workload.HighestPriorityTransaction = this;
@@ -32,6 +34,7 @@ internal sealed class LockTransaction(
 
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
+        // Wanted is no answer to the request: it only says that another client waits for one of the locks.
         if (_isOver || answer is not LockTold response || response.Outcome == LockOutcome.Wanted) return;
         if (response.Outcome != LockOutcome.Granted)
         {
@@ -50,6 +53,7 @@ internal sealed class LockTransaction(
         else workload.WakeAfterThinkTime(this, random);
     }
 
+    /// <summary>Called when the transaction has held all its locks for a while, and is therefore finished.</summary>
     public void OnWake() => OnEnded();
 
     /// <summary>Releases all locks, when the transaction has finished or was aborted.</summary>
@@ -60,6 +64,8 @@ internal sealed class LockTransaction(
         if (workload.HighestPriorityTransaction == this) workload.HighestPriorityTransaction = null;
         foreach (var name in names.Take(_acquiredCount)) Ledger.Ended(name, this, isClean: true);
         workload.World.Truth.ChangedAspects |= Aspect.Operators;
+
+        // End the call of each acquired lock, and the call for the next lock, which may still be waiting.
         for (var i = 0; node.IsRunning && i <= _acquiredCount && i < names.Count; i++)
             node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(GetCall(i)));
         node.Clients.Disconnect(_call);

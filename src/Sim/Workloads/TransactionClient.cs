@@ -5,9 +5,15 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// One client of a <see cref="TransactionWorkload"/>. It works in some stores, and then carries out the transaction
-/// monitor's commands one store at a time. It may die before any of these steps. If its daemon ends, it finishes the
-/// commands it has and asks for no more. Some transactions are only prepared, for a <see cref="SimSuperior"/>.
+/// One client of a <see cref="TransactionWorkload"/>. It works in some stores, and reports its branches (one per store)
+/// to the cluster's transaction monitor. The monitor answers with orders to prepare, commit or roll back the branches,
+/// which the client executes one at a time. The client may die before any step. If its node's daemon ends, it finishes
+/// the orders that it has and asks for no more.
+/// <para>
+/// One transaction in five is a subordinate: the monitor only prepares it, and an outside coordinator, the
+/// <see cref="SimSuperior"/>, decides whether it commits. <c>group</c> names the process group whose quorum the commit
+/// requires, or is empty.
+/// </para>
 /// </summary>
 internal sealed class TransactionClient(
     TransactionWorkload workload, SimNode node, RandomSource random, IReadOnlyList<SimTransactionStore> stores,
@@ -40,6 +46,7 @@ internal sealed class TransactionClient(
     public void OnAnswer(ClientAnswer answer, bool isLast)
     {
         if (_isOver || answer is not TransactionTold response) return;
+        // The first answer only assigns the transaction's id. Worked means that a branch is ready to be prepared.
         if (_transactionId == "" && response.Id != "")
         {
             _transactionId = response.Id;
@@ -50,10 +57,12 @@ internal sealed class TransactionClient(
             return;
         }
 
+        // Only a subordinate transaction has the outcome Prepared.
         if (response.Outcome == TransactionOutcome.Prepared)
             workload.Superior.Decide(_transactionId, isCommit: random.Below(2) == 0);
         var mayCommit = response.Outcome == TransactionOutcome.Prepared
             || response.Orders.Any(order => order.Action is BranchAction.Commit or BranchAction.CommitAtOnce);
+        // Blame reports a violation to the checker, and Told records the outcome that the client was given.
         if (mayCommit && group == TransactionWorkload.EmptyGroup)
             workload.World.Transactions.Blame($"{_transactionId} may commit, and has named a group without voters");
         workload.World.Transactions.Told(_transactionId, response.Outcome);
@@ -63,6 +72,7 @@ internal sealed class TransactionClient(
         else workload.WakeAfterThinkTime(this, random, multiplier: random.Below(10) == 0 ? 10 : 1);
     }
 
+    /// <summary>Called when the node's daemon ends.</summary>
     public void OnEnded()
     {
         _hasDaemonEnded = true;

@@ -3,15 +3,19 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates clients on the nodes that run transactions (paper 4.3.6), and recovery clients that resolve the branches
-/// left behind. Recovery continues until no store has a branch in doubt.
+/// Simulates clients on the nodes that run distributed transactions, and recovery clients that resolve the branches
+/// left behind. A branch is the part of a transaction in one store, and is in doubt while it is prepared but undecided.
+/// Recovery continues until no store has a branch in doubt. See section 4.3.6 of the OCF paper.
 /// </summary>
 internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
 {
     /// <summary>No client joins this group, so no transaction that names it may commit.</summary>
     public const string EmptyGroup = "empty";
 
-    /// <summary>The number of rounds after the last transaction in which recovery is left to random clients.</summary>
+    /// <summary>
+    /// For this many rounds after transactions stop beginning, recovery is left to randomly started clients. After that
+    /// every round recovers everything. A round is one call of <see cref="OnWake"/>.
+    /// </summary>
     private const int RandomRecoveryRounds = 12;
 
     private static readonly long RoundInterval = TimeSpan.FromSeconds(5).Ticks;
@@ -36,11 +40,12 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
         _usesGroupQuorum = workload.Kind == TransactionsTestbed.OfGroups;
     }
 
+    /// <summary>The outside coordinator that decides the transactions which the cluster only prepares.</summary>
     public SimSuperior Superior { get; }
 
     public override bool IsActive => base.IsActive || _openTransactions > 0 || World.Transactions.InDoubt is not null;
 
-    /// <summary>No more transactions begin, and what is left in the stores has to be settled.</summary>
+    /// <summary>Whether the workload's time is over, so that only recovery goes on.</summary>
     public bool IsSettling => !base.IsActive;
 
     /// <summary>Notes that a transaction has ended, and lets its client begin another.</summary>
@@ -68,8 +73,8 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
     }
 
     /// <summary>
-    /// Recovers the superior and all stores, because a random choice of nodes and stores may miss a branch for longer
-    /// than S8 allows.
+    /// Recovers the superior and all stores. Clients that choose nodes and stores at random might leave a branch in
+    /// doubt for longer than the transaction invariant S8 allows.
     /// </summary>
     private void RecoverAll(RandomSource random)
     {
@@ -86,7 +91,7 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
         if (_recoveryRandom is null) OnWake();
         _hasStartedClientThisRound = true;
         // One client in three does recovery instead of a transaction. Once no more transactions begin, all do.
-        if (!base.IsActive || random.Below(3) == 0)
+        if (IsSettling || random.Below(3) == 0)
         {
             if (random.Below(3) == 0) Superior.Recover(node, () => StartReplacementClient(random));
             else new StoreRecoveryClient(this, node, random, _stores[random.Below(_stores.Length)]).Begin();
@@ -98,7 +103,8 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
         var count = 1 + random.Below(_stores.Length);
         SimTransactionStore[] used =
             [.. Enumerable.Range(0, (int)count).Select(number => _stores[(first + number) % _stores.Length])];
-        // g0 and g1 are groups of the voter workload: g0 has no quorum rule, and g1 has one.
+        // The commit may require the quorum of a process group. Another workload's clients join g0, which has no quorum
+        // rule, and g1, which has one.
         var group = _usesGroupQuorum ? random.OneOf("g0", "g1", "g1", EmptyGroup) : "";
         new TransactionClient(this, node, random, used, group).Begin();
     }

@@ -7,10 +7,15 @@ namespace Ocf.Sim;
 /// Tracks the writes that a database has acknowledged to its clients, so that invariant S14 can detect their loss.
 /// </summary>
 /// <remarks>
-/// A position in a log (WAL) is a count of writes. A timeline is the part of the log that one primary has written. Its
-/// system identifier names the database, and changes with a major upgrade. A write is protected if no failover may lose
-/// it, which with synchronous replication is true of all acknowledged writes. This class only reports how many writes
-/// each new primary has kept; the checker of S14 decides whether a loss is a violation.
+/// <para>
+/// A position in a log (WAL) is a count of writes. A timeline is the part of the log that one primary has written.
+/// <c>Timeline.System</c> identifies the database, and changes with a major upgrade.
+/// </para>
+/// <para>
+/// A write is protected if no failover may lose it. With synchronous replication, all acknowledged writes are protected.
+/// This class only reports how many writes each new primary has kept. The checker of S14 decides whether a loss is a
+/// violation.
+/// </para>
 /// </remarks>
 internal sealed class AcknowledgedWrites(World world, int resource)
 {
@@ -36,7 +41,8 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     public bool IsUpgradeUndoRequested { get; set; }
 
     /// <summary>
-    /// Records the target of a point-in-time restore: the log up to two thirds of the acknowledged writes.
+    /// Records the target of a point-in-time restore. The simulated target is the first two thirds of the acknowledged
+    /// writes, whatever the time.
     /// </summary>
     public void RecordRestoreTarget(long time)
     {
@@ -61,6 +67,7 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// <param name="isLatest">The restore was meant to lose nothing.</param>
     public void OnReplaced(NodeId node, SimWal wal, SimWal source, bool isLatest)
     {
+        // A restore keeps the system identifier, whereas an upgrade changes it.
         var isRestore = wal.Timeline.System == source.Timeline.System;
         var isLossAccepted = isRestore && !isLatest;
         _lastPrimary = (node, wal, isLossAccepted);
@@ -91,8 +98,9 @@ internal sealed class AcknowledgedWrites(World world, int resource)
             return;
         }
 
-        // The log is that of a previous primary, which still acknowledges writes. Those beyond the point at which its
-        // successor's log branched off are lost. That is reported once per timeline, against the successor.
+        // The log belongs to a previous primary that still acknowledges writes. Its writes beyond the point at which the
+        // new primary's log branched off are lost. Report that once per timeline, as a loss in the new primary's
+        // promotion.
         var retainedEnd = wal.CommonPrefixLength(last.Wal);
         if (retainedEnd >= wal.End) return;
         var isFirstReport = _reportedTimelines.Add(wal.Timeline);

@@ -17,18 +17,24 @@ internal sealed class Beliefs(World world)
 
     // For a remote node: the view of the member to which it is attached.
     private readonly ViewId[] _attachedViews = new ViewId[world.Configuration.Nodes.Count];
+
+    // By node: the last incarnation that left cleanly or detached.
     private readonly int[] _departedIncarnations = new int[world.Configuration.Nodes.Count];
+
+    // By believing node: the nodes that it knows to be off, and the nodes that it waits to have fenced.
     private readonly NodeSet[] _knownOff = new NodeSet[world.Configuration.Nodes.Count];
     private readonly NodeSet[] _pendingFencing = new NodeSet[world.Configuration.Nodes.Count];
 
     // By target: since when its fencing has been pending on some node, and when it last ceased to be.
     private readonly (long Since, long Until)[] _pendingSpans = new (long, long)[world.Configuration.Nodes.Count];
+
+    // The union of _pendingFencing over all nodes.
     private NodeSet _allPendingFencing;
 
     /// <summary>The views installed since the last check. In a cascade, one node may install several.</summary>
     public List<InstalledView> NewlyInstalled { get; } = [];
 
-    /// <summary>The events raised since the last check that some slice observes.</summary>
+    /// <summary>The events raised since the last check, limited to the types that the testbed watches.</summary>
     public List<RaisedEvent> NewlyRaised { get; } = [];
 
     /// <summary>The nodes that have announced a detach, and have not reattached.</summary>
@@ -53,6 +59,7 @@ internal sealed class Beliefs(World world)
 
     public void OnEventRaised(NodeId node, Event raised)
     {
+        // Probes, the coverage points for this type of event, is null if the testbed does not watch the type.
         if (world.Types.Get(raised).Probes is { } probes)
         {
             world.Truth.ChangedAspects |= Aspect.Raised;
@@ -124,8 +131,8 @@ internal sealed class Beliefs(World world)
     }
 
     /// <summary>
-    /// Updates a node's pending fencing targets. A target that is pending again within a token timeout keeps its
-    /// decision time, because a new view only rediscovers the same lost nodes.
+    /// Updates the targets that a node waits to have fenced. A target that is pending again within one token timeout
+    /// keeps its earlier decision time, because a new view has then only rediscovered the same lost node.
     /// </summary>
     private void SetPending(NodeId node, NodeSet pending)
     {

@@ -5,7 +5,8 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Checks the notifications that the instances of one clone with <c>notify</c> receive about each other (RA API 1.1).
-/// An instance must be notified before and after each change, and of each lost instance before another takes its place.
+/// An instance must be notified before and after each change of another instance. If an instance is lost with its
+/// machine, the others must be notified of that before one of them is promoted.
 /// </summary>
 /// <remarks>
 /// For each planned start, stop, promotion or demotion, the other instances (the peers) get a pre-notification, then
@@ -29,8 +30,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     public void OnNotified(NodeId node, string id, PeerNews notification)
     {
         _lastNotifications[(node, id)] = notification;
-        // A node that stops or demotes an instance without the coordinator notifies only that instance. Such an action
-        // belongs to no planned transition, and says nothing about what the coordinator owes.
+        // Ignore a node that stops or demotes its own instance without the coordinator. It notifies only that instance,
+        // outside any planned transition, so this says nothing about the notifications that the coordinator must send.
         var isLocalStop =
             notification is { IsBefore: true, Transition: null } && notification.Subjects == NodeSet.Of(node)
             && notification.Action is AgentAction.Stop or AgentAction.Demote;
@@ -57,7 +58,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     /// <summary>Whether the instance's last notification announced this call on its own node.</summary>
     public bool WasAnnounced(NodeId node, AgentCall call) =>
         _lastNotifications.GetValueOrDefault((node, call.Definition.Id)) is { IsBefore: true } notification
-            && notification.Action == call.Action
+        && notification.Action == call.Action
         && notification.Subjects.Contains(node);
 
     /// <summary>Checks that every peer has received a pre-notification of the action.</summary>
@@ -85,8 +86,8 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     {
         var startView = _instances[node.Index].PendingChangeView;
         _instances[node.Index].PendingChangeView = null;
-        // If the view has changed during the action, an earlier coordinator requested it. The current one may have read
-        // the state only after the action ended, and then owes no post-notification.
+        // If the view has changed during the action, an earlier coordinator requested the action. The new coordinator
+        // may have read the state only after the action ended, and then need not send a post-notification.
         if (startView != GetViewId(node)) return;
         foreach (var peer in FindHealthyPeers(node))
         {
@@ -120,14 +121,16 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         foreach (var peer in truth.ActiveOn - node)
         {
             var incarnation = world.Nodes[peer.Index].IncarnationCount;
-            var isHealthy =
-                _instances[peer.Index] is { PendingChangeView: null } known && known.Incarnation == incarnation;
-            if (isHealthy && GetViewId(peer) == GetViewId(node) && !truth.HasFailedIn(peer, incarnation)) peers += peer;
+            var known = _instances[peer.Index];
+            var isIdleAndNotified = known.PendingChangeView is null && known.Incarnation == incarnation;
+            if (isIdleAndNotified && GetViewId(peer) == GetViewId(node) && !truth.HasFailedIn(peer, incarnation))
+                peers += peer;
         }
 
         return peers;
     }
 
+    /// <summary>What the clone's instance on one node has been notified of, and what it still awaits.</summary>
     private sealed class Instance
     {
         /// <summary>

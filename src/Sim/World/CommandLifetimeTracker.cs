@@ -16,19 +16,26 @@ internal sealed class CommandLifetimeTracker(World world)
 
     public void OnCommandSent(SentCommand sent)
     {
-        if (sent.Command.Until == 0) return;
-        var expiresByDate = !(world.Truth.Beliefs.ViewOf(sent.Receiver.Id)?.Level >= FeatureLevel.Countdowns);
+        var hasLifetime = sent.Command.Until != 0;
+        if (!hasLifetime) return;
+
+        // A receiver without a view has no known protocol level, so the date may decide.
+        var usesCountdown = world.Truth.Beliefs.ViewOf(sent.Receiver.Id)?.Level >= FeatureLevel.Countdowns;
+        var expiresByDate = !usesCountdown;
         _attempts.Add(new Attempt(sent, Now, [.. world.Nodes.Select(node => node.Clock.Read(Now))], expiresByDate));
 
-        // Real nodes always compare their clocks. Simulated ones start only now, which saves the messages in runs
-        // without lifetimes.
+        // Real nodes compare their clocks all the time. Simulated nodes begin only with the first command that has a
+        // lifetime, which saves those messages in all other runs.
         sent.Receiver.Schedule(delay: 0, NodeInput.Command, number: 0, new ClockComparisonWanted());
     }
 
     public bool MayHaveExpired(int group, long until) => AttemptsFor(group, until)
         .Any(each => MayHaveRunOut(each) || (each.ExpiresByDate && world.Nodes.Any(node => node.Date >= until)));
 
-    /// <summary>Whether the lifetime has certainly ended, so that no coordinator can expire it later.</summary>
+    /// <summary>
+    /// Whether the lifetime has certainly ended: no attempt is unanswered, there is a coordinator, and no node still
+    /// tracks the lifetime.
+    /// </summary>
     public bool HasCertainlyExpired(int group, long until)
     {
         if (!MayHaveExpired(group, until) || !AttemptsFor(group, until).All(each => each.Sent.IsFinished)) return false;
@@ -41,8 +48,8 @@ internal sealed class CommandLifetimeTracker(World world)
         _attempts.Where(each => (each.Sent.Command.Resource, each.Sent.Command.Until) == (group, until));
 
     /// <summary>
-    /// Whether the countdown may have run out. Nodes take it over from each other, so the gains of their fast clocks
-    /// add up.
+    /// Whether the countdown may have run out. A new coordinator continues the countdown on its own clock. So in the
+    /// worst case it has run on each fast clock in turn, and the time that all of them have gained adds up.
     /// </summary>
     private bool MayHaveRunOut(Attempt attempt)
     {

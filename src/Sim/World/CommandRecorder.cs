@@ -18,8 +18,8 @@ internal sealed class CommandRecorder(World world)
     public HashSet<int> Unmanaged { get; } = [];
 
     /// <summary>
-    /// The history. Reading this property first brings the settling periods, the times that the cluster is given to
-    /// react to a change, up to the current time.
+    /// The history, ready for a new entry. Reading this property first advances the settling periods to the current
+    /// time. A settling period is the time that the cluster is given to react to a change.
     /// </summary>
     private CommandHistory History
     {
@@ -32,12 +32,13 @@ internal sealed class CommandRecorder(World world)
 
     private NodeSet AllNodes => world.Configuration.AllNodes;
 
-    /// <summary>Returns the nodes that commands may make the group leave.</summary>
+    /// <summary>Returns the nodes that the group may leave because of an operator's command.</summary>
     public NodeSet ExcludedNodesOf(int group) => History.GetNodesToVacate(group);
 
     /// <summary>Records that the node's disk is full, until the next change of that disk.</summary>
     public void OnDiskFull(NodeId node) => History.OnDiskSpaceChanged(node, isFull: true);
 
+    /// <summary>Records that the node's disk has changed, and so no longer counts as full.</summary>
     public void OnDiskChanged(NodeId node) => History.OnDiskSpaceChanged(node, isFull: false);
 
     /// <summary>
@@ -49,6 +50,7 @@ internal sealed class CommandRecorder(World world)
         if (previous == next) return;
         if (previous is var (group, node))
         {
+            // The second argument of OnPreference is the nodes that the group has a reason to leave.
             History.OnPreference(group, NodeSet.Empty);
 
             // The preference may have been all that allowed the group on its node, so the group may now stop there.

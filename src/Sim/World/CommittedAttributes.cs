@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Tracks the committed node attributes, independently of any node's local copy. A transient attribute ends when its
-/// machine boots, although the log records that only once the node has joined.
+/// machine boots. The cluster's log records that only later, once the node has joined.
 /// </summary>
 internal sealed class CommittedAttributes(World world)
 {
@@ -28,7 +28,8 @@ internal sealed class CommittedAttributes(World world)
             && world.Truth.Prohibitions.AbandonedCommits.Contains(lastWrite.Commit);
 
     /// <summary>
-    /// For invariant S15: returns the ban that the rule imposes on the node through its attributes, or null.
+    /// Returns the ban that a placement rule imposes on the node because of its attributes, or null. The invariant S15
+    /// checks that no resource starts against such a ban.
     /// </summary>
     public Prohibition? FindBan(Rule rule, NodeId node)
     {
@@ -69,9 +70,9 @@ internal sealed class CommittedAttributes(World world)
     }
 
     /// <summary>
-    /// Checks the invariant L3 for a write that a node has confirmed. The node might confirm it without a commit,
-    /// because its local copy already has the value. That is wrong if the copy is outdated: an earlier view has
-    /// committed another value. Each early return below is a case in which the confirmation is correct or exempt.
+    /// Reports a wrong answer, which breaks the invariant L3, if a node has wrongly confirmed a write. A node may
+    /// confirm a write without a commit if its local copy already has the value. That is wrong if the copy is outdated,
+    /// because an earlier view has committed another value. Each early return is a correct or exempt case.
     /// </summary>
     private void OnConfirmed(NodeId node, SetAttribute write, long requestedAt)
     {
@@ -82,7 +83,8 @@ internal sealed class CommittedAttributes(World world)
         // a-write-that-a-later-one-replaces-is-confirmed-with-it).
         if (ValueOf(write.Name) == _lastRequestedValues[(node, write.Name)]) return;
         if (world.Configuration.RemoteNodes.Contains(node)) return; // A remote node has no views.
-        // The node need not know a commit of its own view or a later one. False if the node has no view.
+        // If the commit was made in the node's current view or a later one, the node may not have received it yet.
+        // The comparison is false if the node has no view.
         var mayNotKnowCommit = world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(lastWrite.Commit.View) <= 0;
         if (mayNotKnowCommit) return;
         if (ReplicatedStateLostExemption.Excuses(world.Facts, OperatorsTestbed.Answered.Id)) return;

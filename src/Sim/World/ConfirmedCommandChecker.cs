@@ -34,11 +34,13 @@ internal sealed class ConfirmedCommandChecker(World world)
         _pendingUndos.RemoveAll(each => each.Outcome is OperatorOutcome.Done or OperatorOutcome.Refused);
         _inForce.RemoveAll(each => Undoes(command, each.Command));
         _unopposed.RemoveAll(each => Undoes(command, each.Command));
-        // An action that undoes no other action has itself as 'Undoes'. A command with a lifetime can undo one too: a
-        // temporary ban replaces a lasting one, and then expires.
+
+        // For an action that undoes no other action, OperatorActionKind.Undoes is the action itself.
+        var isUndoAction = OperatorActionKind.Of(command.Action).Undoes != command.Action;
+
+        // A command with a lifetime can undo another too: a temporary ban replaces a lasting ban, and then expires.
         var hasLifetime = command.Until != 0;
-        var mayUndo = hasLifetime || OperatorActionKind.Of(command.Action).Undoes != command.Action;
-        if (mayUndo) _pendingUndos.Add(sent);
+        if (hasLifetime || isUndoAction) _pendingUndos.Add(sent);
         else if (!_pendingUndos.Exists(each => Undoes(each.Command, command))) _unopposed.Add(sent);
     }
 
@@ -56,13 +58,16 @@ internal sealed class ConfirmedCommandChecker(World world)
         _unopposed.RemoveAll(each => TargetsDeletedSubject(each.Command, file));
     }
 
-    /// <summary>Whether a command that undoes a decision about the group was given, and has no outcome yet.</summary>
+    /// <summary>
+    /// Whether an undoing command with this action, such as an enable, was sent for the group and may still take effect.
+    /// </summary>
     public bool MayTakeEffect(OperatorAction action, int group) => _pendingUndos.Exists(each =>
         each.Command.Action == action && each.Command.Resource == group
         && each.Outcome is not (OperatorOutcome.Done or OperatorOutcome.Refused));
 
     /// <summary>
-    /// Whether a pending ban, whose lifetime may be over by now, could replace the group's ban on this node.
+    /// Whether a temporary ban of the group on this node is still pending, and its lifetime may be over. If it takes
+    /// effect now, it replaces the lasting ban and expires at once.
     /// </summary>
     public bool MayEndBan(int group, NodeId node) => _pendingUndos.Exists(each =>
         each.Command is { Action: OperatorAction.Ban } ban && (ban.Resource, ban.Node) == (group, node)
@@ -122,7 +127,7 @@ internal sealed class ConfirmedCommandChecker(World world)
     };
 
     /// <summary>
-    /// Whether an exemption applies, because a partition may be acting in which no member knows the command.
+    /// Whether an exemption applies. Each covers a case in which the acting partition may not know the command.
     /// <paramref name="commit"/> is the last commit before the command was confirmed.
     /// </summary>
     private bool IsExempt(ClusterConfiguration cluster, Commit commit)

@@ -56,7 +56,8 @@ internal sealed class DryRunChecker(World world) : IChecker
         var isLastDisturbanceTheCommand = _lastDisturbanceAt == Now && _disturbancesAtLastInstant == 1;
         var quietSince = isLastDisturbanceTheCommand ? _previousDisturbanceAt : _lastDisturbanceAt;
         if (Now - quietSince < QuietPeriodTicks || Coordinator is not { } coordinator) return false;
-        // The coordinator must be stable, with no command that will expire. The situation is the input of its planning.
+        // The coordinator must be stable, and hold no command that will expire. Its situation is the snapshot of the
+        // cluster from which it plans.
         if (ManagerOf(coordinator)
             is not { IsStable: true, Decisions.Lifetimes: [], Overview.CurrentSituation: { } situation }) return false;
         var isAnyNodeLeaving = !(situation.Leaving | _nodesWaitingForClients).IsEmpty;
@@ -80,8 +81,10 @@ internal sealed class DryRunChecker(World world) : IChecker
         {
             Host = new HostFacts(stack, coordinator.Date, MachineFacts.Simulated),
         };
+        // The first part of the answer carries the outcome and any objection.
         var answer = request.Answer(stack.Context.Configuration).Cast<Previewed>().ToArray();
-        // A move without IsMove is forced, so the cluster will not refuse it for the dry run's objection.
+
+        // A move whose flag IsMove is false is forced, so the cluster will carry it out despite the objection.
         if (command is { Action: OperatorAction.Move, IsMove: false }) answer[0] = answer[0] with { Objection = "" };
         if (!isQuiet || answer[0].Outcome != OperatorOutcome.Done) return;
         var predicted = new PredictedState(world, answer);
@@ -95,6 +98,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (sent.Outcome == OperatorOutcome.Unknown) _comparison = null;
         else if (wasRefused != comparison.Predicted.IsRefused)
             Conclude(comparison, comparison.Predicted.IsRefused ? "it is accepted" : "it is refused");
+        // EndingNodes are the nodes whose daemon the command is predicted to end. If there are any, Look decides later.
         else if (comparison.Predicted.EndingNodes.IsEmpty)
             Conclude(comparison, comparison.Predicted.DescribeDifference());
     }
@@ -137,7 +141,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     }
 
     /// <summary>
-    /// Updates the difference for a command that has been answered. Returns the first violation, or null.
+    /// Called after each change. Updates the difference between the actual state and the prediction, if the command has
+    /// been answered. Returns the first violation, or null.
     /// </summary>
     public string? Look()
     {
@@ -172,6 +177,7 @@ internal sealed class DryRunChecker(World world) : IChecker
     /// Whether resources may move by themselves: a rule depends on the date, a node is avoided for a while because it
     /// was fenced often (<c>Unsteady</c>), or a failure will expire.
     /// </summary>
+    /// <remarks><c>Situation.Date</c> is zero unless a rule depends on the date.</remarks>
     private static bool MayMoveByTimer(Situation situation) => situation.Date != 0 || !situation.Unsteady.IsEmpty
         || situation.Configuration.Resources.Any(
             each => each.FailureTimeout > TimeSpan.Zero && !situation.Table.FailedOn(each.Index).IsEmpty);
@@ -217,8 +223,9 @@ internal sealed class DryRunChecker(World world) : IChecker
         && !(replication.Streaming | primary).Contains(world.Truth.Resource(resource).ActiveOn);
 
     /// <summary>
-    /// Returns a fingerprint of the inputs that agents, clients and timers change by themselves, read from a node that
-    /// keeps running.
+    /// Returns a fingerprint of the planning inputs that may change without an operator's command: the revision of the
+    /// cluster file, the attributes and the tickets. If it changes during a comparison, the prediction is out of date.
+    /// It is read from a node that the command leaves running.
     /// </summary>
     private string ComputeInputFingerprint(PredictedState predicted)
     {
@@ -245,8 +252,9 @@ internal sealed class DryRunChecker(World world) : IChecker
         _comparison = null;
         var hasExpired =
             world.Truth.Lifetimes.MayHaveExpired(comparison.Sent.Command.Resource, comparison.Sent.Command.Until);
-        if (difference is not null
-            && (hasExpired || ComputeInputFingerprint(comparison.Predicted) != comparison.InputFingerprint)) return;
+        var isDifferenceExcused = difference is not null
+            && (hasExpired || ComputeInputFingerprint(comparison.Predicted) != comparison.InputFingerprint);
+        if (isDifferenceExcused) return;
         IsExercised = true;
         if (difference is null) return;
         _violation ??= Describe(comparison, difference);
