@@ -30,9 +30,9 @@ internal static class QueueHealth
             FindFailedMessages(state).Select(message => WorkQueue.GetQueueName(message.Key)), StringComparer.Ordinal);
         if (queues.Count == 0) yield break;
         var omittedSuffix = queues.Count > MaxNamedQueues ? $" and {queues.Count - MaxNamedQueues} more" : "";
-        yield return FailedMessagesWarning.Of(
-            $"queue{(queues.Count > 1 ? "s" : "")} "
-            + $"{string.Join(", ", queues.Take(MaxNamedQueues).Select(QuoteName))}{omittedSuffix}");
+        var pluralSuffix = queues.Count > 1 ? "s" : "";
+        var quotedNames = queues.Take(MaxNamedQueues).Select(QuoteName);
+        yield return FailedMessagesWarning.Of($"queue{pluralSuffix} {string.Join(", ", quotedNames)}{omittedSuffix}");
     }
 
     private static IEnumerable<StateEntry> FindFailedMessages(StateEditor state) =>

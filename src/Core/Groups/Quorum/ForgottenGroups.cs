@@ -48,7 +48,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
         _awaitedNodes = (record?.Nodes ?? NodeSet.Empty) & configuredMembers;
         _hadEmptyDisk = record is { HadEmptyDisk: true };
 
-        // If no voters are stored although the cluster has had other nodes, the earlier voters are unknown. The empty
+        // If no voters are stored although the configured nodes have changed, the earlier voters are unknown. The empty
         // set then differs from the configured members, so this node asks for the names in the next view.
         _storedVoters = started.Records.OfType<VotersRecord>().SingleOrDefault()?.Nodes
             ?? (started.HadOtherNodes ? NodeSet.Empty : configuredMembers);

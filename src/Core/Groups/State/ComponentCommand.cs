@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 public sealed record ComponentCommand(StateCommand Command, object? Purpose = null, string? LooksAt = null) : Event
 {
     /// <summary>
-    /// The only view whose leader may be given the command; none if it may also go to any later leader.
+    /// The view whose log leader alone may receive the command. The default lets any later leader receive it too.
     /// </summary>
     public ViewId OnlyIn { get; init; }
 }
@@ -18,8 +18,8 @@ public sealed record ComponentCommand(StateCommand Command, object? Purpose = nu
 /// <summary>The result of a <see cref="ComponentCommand"/>, raised once the command has been applied.</summary>
 /// <param name="Purpose">The object from the request, by which the component recognises the result.</param>
 /// <param name="Result">
-/// The outcome. It may be unknown if this node has installed another node's snapshot meanwhile (see
-/// <see cref="StateCommand.Once"/>).
+/// The outcome. It may be unknown if this node has meanwhile replaced its state by another node's snapshot, because a
+/// snapshot has the results only of some commands (see <see cref="StateCommand.Once"/>).
 /// </param>
 /// <param name="Seen">The entries under the prefix <c>LooksAt</c> of the request, after the command.</param>
 public sealed record ComponentCommandDone(object Purpose, StateResult Result, IReadOnlyList<StateEntry> Seen) : Event;
@@ -27,7 +27,9 @@ public sealed record ComponentCommandDone(object Purpose, StateResult Result, IR
 /// <summary>
 /// A command that a component submits on behalf of a client. The client is answered as for a <see cref="ChangeState"/>.
 /// </summary>
-/// <param name="Call">Null if no client waits. The command is then dropped while too many are under way.</param>
+/// <param name="Call">
+/// The call to answer; null if no client waits. A command without a call is dropped if too many commands are pending.
+/// </param>
 /// <param name="Patience">How long the client waits for the result.</param>
 public sealed record ProgramCommand(StateCommand Command, ClientCall? Call = null, TimeSpan Patience = default) : Event
 {

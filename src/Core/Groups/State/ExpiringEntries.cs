@@ -3,16 +3,23 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Expires the entries that have a time to live. Every member counts down on its monotonic clock from the moment it
-/// learns the remaining time, which is after that was written. So no entry expires early, and a new leader loses no
-/// time. The leader periodically records the remaining time in the log. The timers of procedures
-/// (<see cref="StateProcedure.GetTimeout"/>) run in the same way, but without such records.
+/// Expires the entries of the replicated state that have a time to live.
 /// </summary>
+/// <remarks>
+/// Every member counts down on its own monotonic clock. It starts when it applies the entry, which is after the entry
+/// was written, so no entry expires early. Only the leader of the log acts on its countdowns, but a new leader can
+/// continue with its own. The leader submits <c>Age</c> actions, which either store an entry's remaining time in the
+/// log (a checkpoint) or remove the expired entry.
+/// <para>
+/// An entry that belongs to a procedure, such as a queue, can have a timer instead
+/// (<see cref="StateProcedure.GetTimeout"/>). It has no checkpoints, and its expiry calls the procedure.
+/// </para>
+/// </remarks>
 internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requests)
 {
     /// <summary>
-    /// The bounds of the interval at which the remaining time is recorded, which is otherwise a tenth of that time. A
-    /// starting node counts from the last record, so without records restarts could keep an entry alive forever.
+    /// The bounds of the interval between checkpoints, which is otherwise a tenth of the remaining time. A starting
+    /// node counts from the last checkpoint, so without checkpoints restarts could keep an entry alive forever.
     /// </summary>
     private const long MinRecordIntervalTicks = TimeSpan.TicksPerMinute, MaxRecordIntervalTicks = TimeSpan.TicksPerHour;
 
@@ -35,7 +42,7 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
         if (!IsStale(due)) _timerDeadline = null;
     }
 
-    /// <summary>Updates the countdowns of the entries that an applied command has changed or aged.</summary>
+    /// <summary>Updates the countdowns of the entries that an applied command has changed or checkpointed.</summary>
     public void OnApplied(StateCommand command, Instant now)
     {
         for (var i = 0; i < machine.Changes.Count; i++)
@@ -63,8 +70,9 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
     {
         if (_byDueTime.Count == 0) return;
 
-        // The third part of Leader is null unless this node is the leader.
-        if (requests.Leader is not (var view, _, not null) || requests.IsPending(_lastCommandNumber)) return;
+        // Only the leader acts. The third part of Leader is null on any other node.
+        if (requests.Leader is not (var view, _, not null)) return;
+        if (requests.IsPending(_lastCommandNumber)) return;
         var nextDue = new Instant(_byDueTime.Keys.First().Due);
         if (nextDue <= now)
         {
@@ -81,8 +89,8 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
     }
 
     /// <summary>
-    /// Returns a command that records the remaining time of the entries that are due. An action without data removes
-    /// its entry, because the time is up.
+    /// Returns a command with an <c>Age</c> action for each entry that is due. The action has the remaining time as its
+    /// data, or no data if the time is up, which removes the entry.
     /// </summary>
     private StateCommand CreateAgeCommand(Instant now) => StateCommand.Of(
     [
@@ -96,15 +104,16 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
     private void UpdateCountdown(string key, StateEntry? entry, Instant now)
     {
         if (_byKey.Remove(key, out var previous)) _byDueTime.Remove(previous.Schedule);
+        // An entry that was removed, or has no data, needs no countdown.
         if (entry is not { Data.Bytes.IsEmpty: false }) return;
 
-        // The data of an entry without an owner is its time to live. For other entries, the procedure decides.
+        // If a procedure owns the key, it decides the timeout. Otherwise the entry's data is its time to live.
         var owner = machine.FindOwner(key);
         var timeLeft = owner is null ? entry.Data.Unpack<TimeLeft>().Time : owner.GetTimeout(entry);
         if (timeLeft is not { } remaining) return;
         var expiresAt = now + remaining;
 
-        // A record of the remaining time must not extend the countdown of the same revision.
+        // A checkpoint leaves the entry's revision unchanged, and must not extend the countdown that is running.
         if (previous?.Revision == entry.Changed && previous.ExpiresAt < expiresAt) expiresAt = previous.ExpiresAt;
         var nextRecord =
             now.Ticks + Math.Clamp((expiresAt - now).Ticks / 10, MinRecordIntervalTicks, MaxRecordIntervalTicks);
@@ -118,7 +127,7 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
 
     /// <summary>The countdown of one entry, as last changed at the given revision.</summary>
     /// <param name="Schedule">
-    /// When the entry is next due: for its removal, or for a record of its remaining time.
+    /// When the entry is next due for its expiry or a checkpoint, in ticks, and a sequence number that breaks ties.
     /// </param>
     private sealed record Countdown(
         string Key, ulong Revision, Instant ExpiresAt, (long Due, long Order) Schedule, bool IsProcedureTimer);

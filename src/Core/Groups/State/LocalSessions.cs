@@ -5,16 +5,20 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// Tracks the sessions that this node's clients have with barriers, queues and other procedures of the replicated
-/// state. A session either receives every result in log order, or ends as lost. It never continues after a gap.
+/// state. A session either receives every result in log order, or ends as lost. It never continues after a missed one.
 /// </summary>
 /// <remarks>
 /// A client opens a session with one call, which stays open, and makes each request in it with a further call. Both
 /// become commands in the log, as do the session's other steps: cancelling, leaving, and the expiry of its timer. When
 /// a command is applied, the procedure produces notices, from which this class answers the clients.
 /// <para>
-/// A request can end early in three ways. If its client ends the call, it is cancelled. If it is withdrawn, its call
-/// stays open to receive the outcome. If it is undone, it is cancelled even though it may have been answered, because
-/// the client never saw that answer; only requests marked <c>CanUndo</c> allow this.
+/// A request can end early in three ways:
+/// <list type="bullet">
+/// <item>It is cancelled if its client ends the call.</item>
+/// <item>It is withdrawn if its client asks to cancel it, but keeps the call open to learn the outcome.</item>
+/// <item>It is undone if its client never saw the answer. This needs a request that is marked <c>CanUndo</c>.</item>
+/// </list>
+/// All three submit the same step, <c>Cancel</c>.
 /// </para>
 /// </remarks>
 internal sealed class LocalSessions(NodeId self, PendingRequests requests)
@@ -156,8 +160,8 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
 
     /// <summary>
     /// Reports the watched nodes that have left the view. A node that the session has never seen in a view is not
-    /// reported, because it may still be booting. A report counts only in its view, because the node may be back in the
-    /// next one.
+    /// reported, because it may still be booting. The report may be committed only in this view, because the node may
+    /// be back in the next one.
     /// </summary>
     public void ReportLostNodes(View view, Effects effects)
     {
@@ -229,6 +233,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     private void Withdraw(SessionWithdrawal withdrawal, Effects effects)
     {
         if (Find(withdrawal.Call) is not { IsSession: false, IsWithdrawn: false } call) return;
+        // The withdrawal's key is a prefix that tells the kind, such as barriers. It must match the request's kind.
         if (!call.Key.StartsWith(withdrawal.Key, StringComparison.Ordinal)) return;
         Invariant.That(_calls.ContainsKey(call.Session), call.Session);
         call.IsWithdrawn = true;
@@ -239,8 +244,8 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
         StateCommand.Of(new StateAction(StateActionKind.Call, key, Data: call.Pack()));
 
     /// <summary>
-    /// Reports when all nodes that a session waits for have been off. They need not be off at the same time, because
-    /// the first may be back before the last is off.
+    /// Ends a session's timer early once each node that it waits for has been known off. The nodes need not be off at
+    /// the same time, because the first may be back before the last is off.
     /// </summary>
     private void ReportIfNodesOff(OpenCall session, Effects effects)
     {
@@ -269,8 +274,8 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     private OpenCall? Find(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);
 
     /// <summary>A session, or an unanswered request that was made in a session.</summary>
-    /// <param name="Number">The number of the call's command.</param>
-    /// <param name="Session">The number of the command that opened the session.</param>
+    /// <param name="Number">The number that this node gave the call's command when it submitted it to the log.</param>
+    /// <param name="Session">The same kind of number, for the command that opened the session.</param>
     private sealed record OpenCall(ClientCall Call, string Key, ulong Number, ulong Session, bool CanUndo)
     {
         public bool IsSession => Number == Session;

@@ -112,12 +112,12 @@ internal sealed class LocalState(ComponentContext node)
     private void WriteNextBatch(Effects effects)
     {
         if (_isWriting || _waitingChanges.Count == 0) return;
-        // At a lower level the record would make the store unreadable for the earlier release.
+        // Below this protocol level, an earlier release may still need to read the store, and cannot read the record.
         Invariant.That(_level >= FeatureLevel.ReplicatedState, _level);
-        // Collect the answers separately, and emit them after the write. The host delays only the effects that follow
-        // a write until it is durable, but the write cannot come first, because it stores the results of the changes.
+        // The answers must wait until the write is durable, and the host delays only the effects that follow a write.
+        // But the write needs the results of the changes. So collect the answers first, and emit them after the write.
         var localEffects = new Effects();
-        // A batch is limited, so that all its results are among those that the record keeps.
+        // Limit the batch, so that the record, which keeps only the last MaxResults results, has all those of the batch.
         var changes = _waitingChanges.GetRange(0, Math.Min(_waitingChanges.Count, MaxResults / 2));
         _waitingChanges.RemoveRange(0, changes.Count);
         foreach (var change in changes)

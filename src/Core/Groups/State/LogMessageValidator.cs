@@ -55,6 +55,7 @@ internal sealed class LogMessageValidator(
     private bool IsWellFormed(LogEntry entry, View view)
     {
         if (!CommandValidator.IsValid(entry.Command, entry.Caller is not null, machine)) return false;
+        // Only a request from this view can be checked further. The leader's own entries have no caller.
         if (entry.At.Term != view.Id.Packed || entry.Caller is not { } caller) return true;
 
         // A request of this view must come from the incarnation of its node that is in the view.
@@ -91,7 +92,7 @@ internal sealed class LogMessageValidator(
     /// <summary>Whether the sender is the known leader, or no leader is known yet.</summary>
     private bool CanBeLeader(NodeId from) => member.Leader is null || from == member.Leader;
 
-    /// <summary>Returns false if the entry claims a request of this incarnation that this node has not sent.</summary>
+    /// <summary>Returns false if the caller is this node's own incarnation, which never sent that request.</summary>
     private bool IsPlausibleCaller(ProgramCall? caller)
     {
         if (caller is not { } call) return true;

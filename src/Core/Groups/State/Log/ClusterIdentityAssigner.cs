@@ -30,10 +30,14 @@ internal sealed class ClusterIdentityAssigner
     /// <summary>
     /// Returns the identity that this node proposes in its first entry as the leader of a view; null if none is needed.
     /// </summary>
-    /// <param name="isLogEmpty">Whether the log is empty. A restored log is not, although all members are new.</param>
+    /// <param name="isLogEmpty">
+    /// Whether the log is empty. After a restore from a backup all members are newcomers, with new disks, but the log
+    /// is not empty and the cluster is not new.
+    /// </param>
     public ClusterIdentity? CreateProposal(Instant now, View view, bool isLogEmpty)
     {
         if (Cluster is not null || view.Level < FeatureLevel.Identity) return null;
+        // The ID is the random number, but never zero.
         var id = Math.Max(_entropy, 1);
         var date = _start.Date + (now - _start.At).Ticks / TimeSpan.TicksPerSecond;
         var isNewCluster = isLogEmpty && view.Newcomers == view.Nodes;

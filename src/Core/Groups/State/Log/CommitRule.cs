@@ -6,14 +6,18 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// The write and read quorums of the replicated log: which members must hold an entry for it to be committed, and which
-/// must be asked so that no committed entry is missed. Both are majorities, so that they overlap. In a two-node cluster
-/// one node may continue alone if it holds the <see cref="Authority"/>, since whatever was committed without the other
-/// node is on its own disk. A view with electorates uses those instead.
+/// must report their logs so that a new leader misses no committed entry. Both are majorities, so that they overlap.
 /// </summary>
+/// <remarks>
+/// There are two exceptions. In a two-node cluster, one node may continue alone while it holds the
+/// <see cref="Authority"/>, which is the right to commit without its peer. Whatever was committed without the peer is
+/// then on that node's own disk. And if the view has electorates, their rules replace all of these.
+/// </remarks>
 internal sealed class CommitRule(Authority authority)
 {
     /// <summary>
-    /// The view's electorates. Unlike those of the authority, they include what is established during the view.
+    /// The quorums of the view's electorates, including any electorate that is established during the view; null if the
+    /// view has no electorates.
     /// </summary>
     public ViewQuorum? Quorum { get; set; }
 
@@ -28,7 +32,9 @@ internal sealed class CommitRule(Authority authority)
         return authority.IsMajority(holders) || (CanSurvivorCommitAlone && holders == view.Nodes && authority.IsHeld);
     }
 
-    /// <summary>Whether one of the members that have reported has everything committed in earlier views.</summary>
+    /// <summary>
+    /// Whether enough members have reported their logs that one of them must have every entry committed earlier.
+    /// </summary>
     /// <param name="behind">
     /// The members that have reported, but may lack committed entries. They do not matter if all nodes have reported,
     /// because no other log exists then.
@@ -36,6 +42,7 @@ internal sealed class CommitRule(Authority authority)
     public bool IsReadQuorum(NodeSet reported, NodeSet behind, View view)
     {
         Invariant.That(view.Nodes.Contains(reported) && reported.Contains(behind), view.Nodes, reported, behind);
+        // While the option 'two-node' changes, the view names nodes that must report in any case.
         if (!reported.Contains(view.Required)) return false;
         if (Quorum is not null) return Quorum.IsReadQuorum(reported, behind);
         if (reported == authority.Votes.MemberNodes) return true;

@@ -49,15 +49,16 @@ internal sealed class FollowerProgress
     public bool WasBatchFull { get; set; }
 
     /// <summary>
-    /// Records an answer and adapts the batch size, which doubles while a larger size adds little delay. On a narrow
-    /// link a large batch would delay the heartbeats behind it. A slow disk or a long link delays all sizes alike, and
-    /// with small batches the follower would never catch up.
+    /// Records an answer and adapts the batch size. The size doubles after a quick answer, and returns to the minimum
+    /// after a slow one, because on a narrow link a large batch would delay the heartbeats behind it.
     /// </summary>
     public void OnAnswered(Instant now)
     {
         IsInFlight = false;
         var elapsed = now - SentAt;
         if (BatchSize == EntriesGiven.LeastLength) _baseLatency = elapsed;
+        // After a full batch, count only the delay beyond that of a minimal batch. A slow disk or a distant follower
+        // delays all sizes alike, and with small batches such a follower would never catch up.
         var maxElapsed = WasBatchFull ? _baseLatency + QuickAnswerTime : QuickAnswerTime;
         BatchSize = elapsed > maxElapsed ? EntriesGiven.LeastLength : Math.Min(2 * BatchSize, EntriesGiven.Length);
         Invariant.That(BatchSize >= EntriesGiven.LeastLength, BatchSize);

@@ -19,8 +19,12 @@ namespace Ocf.Groups;
 /// <item>An entry is committed once a write quorum has it. Members learn of that with the next entries, or by a commit
 /// notice (<c>CommitAdvanced</c>).</item>
 /// </list>
-/// Client changes come in large numbers, and a message costs far more than an entry. So they are sent as one batch once
-/// the node has handled all waiting inputs. The cluster's own commands are few and urgent, and are sent at once.
+/// Client changes come in large numbers, and a message costs far more than an entry. So the leader defers sending them
+/// until the node has handled all waiting inputs. The cluster's own commands are few and urgent, and are sent at once.
+/// <para>
+/// A "stream" is a rapid series of commits for the same node, as from a client that writes in a loop. A "read round" is
+/// a counter that grows with each linearizable read. Members echo it, which shows that this node still leads.
+/// </para>
 /// </remarks>
 internal sealed class LogLeader
 {
@@ -50,8 +54,8 @@ internal sealed class LogLeader
     // Grows with each linearizable read. A read is answered once a write quorum has echoed its round.
     private ulong _readRound;
 
-    // The last committed position that holds a request or changes the state. The commit of any other entry is only
-    // sent along with the next entry, because every message is a burden on a node with a slow processor.
+    // The last committed position that holds a request or changes the state. Only such a commit is worth a message of
+    // its own, because every message is a burden on a node with a slow processor.
     private ulong _lastChangeIndex;
 
     // The node and time of the last committed request, and whether it has closely followed another of the same node.
@@ -114,7 +118,10 @@ internal sealed class LogLeader
 
     private ulong LastIndex => _log.Last.Position;
 
-    /// <summary>Whether sends are batched, which is so while the last entry of the log is a client's change.</summary>
+    /// <summary>
+    /// Whether sending is deferred, so that more entries can join the batch. That is so while the last entry of the log
+    /// is a client's change, which is a command with a session.
+    /// </summary>
     private bool IsBatching => LastIndex > _log.OldestPosition && _log[LastIndex].Command.Session is not null;
 
     /// <summary>Handles a member's report of how far its log goes, and starts replicating to it.</summary>
@@ -149,8 +156,8 @@ internal sealed class LogLeader
         Invariant.That(previousNumber < caller.Number, caller, previousNumber);
         if (caller.Life < lastRequest.Life)
         {
-            // Life is the incarnation. The log already has a later incarnation of this node, so whatever ends that one
-            // would end the caller's too. Either the node's store was rolled back, or a faulty leader has put a wrong
+            // Life is the incarnation. The log already has a request from a later incarnation of this node, which
+            // cannot happen normally. Either the node's store was rolled back, or a faulty leader has put a wrong
             // incarnation into this log.
             effects.ReportInconsistent(caller.Node, new CommandGiven(_view.Id, caller.Number, command, previousNumber));
             return;
@@ -332,8 +339,8 @@ internal sealed class LogLeader
     }
 
     /// <summary>
-    /// Sends a member what it lacks. One batch is in flight to each at a time: what comes meanwhile is in the next
-    /// one, so that a slow member gets few large messages.
+    /// Sends a member what it lacks. Only one batch is in flight to each member. Entries that are appended meanwhile go
+    /// into the next batch, so that a slow member gets a few large messages.
     /// </summary>
     private void ReplicateTo(NodeId node, Effects effects)
     {
@@ -376,7 +383,7 @@ internal sealed class LogLeader
     private void SendCommit(NodeId node, FollowerProgress follower, Effects effects)
     {
         var canUseNotices = IsBatching && _view.Level >= FeatureLevel.CommitNotices;
-        // Only a batch shows a member that it has caught up, even after a snapshot that has left nothing to send.
+        // A member that is catching up needs a batch, even an empty one, because only a batch shows it that it is done.
         var isCatchingUp = follower.SentCommitIndex < _firstIndexOfView || follower.MatchIndex < CommitIndex;
         // Whether a request of the follower's own node is committed, and the follower has not been told so yet.
         var hasWaitingClient = follower.LastOwnRequestIndex > follower.SentCommitIndex;

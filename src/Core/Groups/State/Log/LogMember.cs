@@ -68,7 +68,8 @@ internal sealed class LogMember(
     // The commit index as a follower. While this node leads, LocalLeader has the current value.
     private ulong _commitIndex;
 
-    // The number of the cluster's generation. Log entries with a lower term belong to an earlier generation.
+    // The number of the cluster's generation, which is comparable with log terms: entries with a lower term belong to
+    // an earlier generation.
     private ulong _generation;
 
     // Whether this incarnation has caught up with a leader in any view.
@@ -80,8 +81,8 @@ internal sealed class LogMember(
     // Whether the leader has sent this node entries or offered it a snapshot in this view.
     private bool _hasLeaderContact;
 
-    // The leader's commit index at the time when this node could first apply an entry of this view. The entries up to
-    // there are the backlog. Null until this node's log has an entry of this view from the leader.
+    // The position up to which this node must catch up: the leader's commit index at the time when this node could
+    // first apply an entry of this view. Null until this node's log has an entry of this view from the leader.
     private ulong? _backlogEnd;
 
     /// <summary>The view in which the log is being replicated; null while there is no quorum.</summary>
@@ -103,8 +104,8 @@ internal sealed class LogMember(
     public bool IsBehind => _behindRecord.IsBehind;
 
     /// <summary>
-    /// Whether this node's log ends before the position that the leader had committed when this node reached the
-    /// entries of the current view. False while that position is unknown.
+    /// Whether this node still lacks entries that were already committed when it began to follow in this view. False
+    /// until the node has an entry of this view, because the end of the backlog is unknown before.
     /// </summary>
     public bool HasBacklog => _backlogEnd is { } backlogEnd && log.Last.Position < backlogEnd;
 
@@ -228,10 +229,14 @@ internal sealed class LogMember(
 
     /// <summary>
     /// Starts leading after a takeover or in a new generation, if this node is the named leader and has not started
-    /// yet. In both cases part of the history may be lost, and the view has skipped epochs to get past it. The leader
-    /// commits its whole log and skips revisions likewise, so that fencing tokens keep growing. Every other member then
-    /// gets a snapshot, which replaces whatever it applied in the lost part of the history.
+    /// yet.
     /// </summary>
+    /// <remarks>
+    /// In both cases part of the history may be lost, and that part may have issued fencing tokens, which are epochs or
+    /// revisions. The view has therefore jumped to a much higher epoch. The leader applies its whole log, and makes a
+    /// snapshot at a position that jumps likewise, so that new tokens exceed the lost ones. Every other member then
+    /// gets that snapshot, which replaces whatever it applied in the lost part of the history.
+    /// </remarks>
     /// <returns>True if the state has been replaced.</returns>
     public bool TrySkipRevisions(StateEditor editor, Effects effects)
     {
@@ -239,7 +244,7 @@ internal sealed class LogMember(
         while (machine.LastApplied.Position < log.Last.Position)
             machine.Apply(log[machine.LastApplied.Position + 1], editor);
 
-        // Within one generation, only a takeover leads here.
+        // If the generation is unchanged, this is a takeover.
         if (IsLogOfCurrentGeneration) DropDatabaseRecords();
         var skippedRevisions = CountEpochsSinceLastEntry(view) * EpochGaps.RevisionsPerEpoch;
         var skippedTo = new LogPoint(view.Id.Packed, log.Last.Position + skippedRevisions);
@@ -428,7 +433,7 @@ internal sealed class LogMember(
             return;
         }
 
-        // A takeover shows in the number of epochs that it has skipped.
+        // A takeover makes the epoch jump, so a gap of that size since the last entry identifies one.
         var hasTakenOver = _rule.CanSurvivorCommitAlone && view.Members.Count == 1
             && CountEpochsSinceLastEntry(view) > EpochGaps.Takeover;
 
@@ -439,7 +444,7 @@ internal sealed class LogMember(
     /// <summary>
     /// Removes the entries of the state that record which database copies are current. Before the takeover, the peer
     /// may have acknowledged writes alone, and an older record would vouch for a copy that lacks them (scenario
-    /// a-confirmed-fencing-promotes-no-outdated-copy). A new generation invalidates these records by itself.
+    /// <c>a-confirmed-fencing-promotes-no-outdated-copy</c>). A new generation invalidates these records by itself.
     /// </summary>
     private void DropDatabaseRecords()
     {

@@ -5,7 +5,7 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// Reports the end of a member's log: first to the coordinator of the view, which chooses the leader from the reports,
-/// and then to the leader.
+/// and then to the leader. A point in the log is a term, which is the packed id of a view, and a position.
 /// </summary>
 /// <param name="Applied">The last point that the member knows to be committed.</param>
 /// <param name="IsBehind">Whether the member may lack committed entries.</param>
@@ -109,6 +109,7 @@ public sealed partial record SnapshotOffered(ViewId View, SnapshotHead Head) : M
 {
     public override Channel Channel => Channel.Reliable;
 
+    // Head.Callers has each node's last request, whose incarnation (Life) is never zero.
     internal override bool IsPlausible => Head.At.Position is > 0 and < LogPoint.PositionLimit
         && Head.At.Term <= View.Packed && Head.Bytes <= int.MaxValue / 2 && Head.Callers.All(each => each.Life > 0);
 }
@@ -180,7 +181,9 @@ internal sealed record ReplicationDue(ViewId View, bool IsNotice) : Alarm;
 /// <summary>The timer that fires when a client's request times out.</summary>
 internal sealed record PatienceOver(ulong Number) : Alarm;
 
-/// <summary>The timer for sending a replaced state to the next batch of watches.</summary>
+/// <summary>
+/// The timer for notifying the next batch of clients that watch keys, after a snapshot has replaced the state.
+/// </summary>
 internal sealed record WatchesDue : Alarm;
 
 /// <summary>

@@ -27,7 +27,7 @@ internal sealed class ReplicatedLog
     private readonly List<LogEntry> _cachedEntries = [];
 
     // Counts the snapshots. A snapshot's records on disk carry this number in their Generation property, which is
-    // unrelated to the cluster's generation. They call its chunks "pieces".
+    // unrelated to the cluster's generation. A snapshot is stored in chunks, which those records call "pieces".
     private ulong _snapshotNumber;
 
     // The total size of the commands in _entries and in _cachedEntries.
@@ -52,7 +52,10 @@ internal sealed class ReplicatedLog
     /// </summary>
     public bool IsSlowToReplay => _entryBytes > Math.Max(MinBytesForSnapshot, Snapshot.Head.Bytes / 16);
 
-    /// <summary>The position after which entries are still available to send to another member.</summary>
+    /// <summary>
+    /// The oldest position whose term is known: that of the first cached entry, or else that of the snapshot. The
+    /// entries after it can still be sent to another member.
+    /// </summary>
     public ulong OldestPosition => _cachedEntries.Count == 0 ? Snapshot.At.Position : _cachedEntries[0].At.Position;
 
     public LogEntry this[ulong position]
@@ -103,7 +106,8 @@ internal sealed class ReplicatedLog
     }
 
     /// <summary>
-    /// Whether this log has an entry at that point. If so, it matches the log that the point came from up to there.
+    /// Whether this log has an entry with that term and position. If so, it equals any other log with that point up to
+    /// that position (Raft's log matching).
     /// </summary>
     public bool Contains(LogPoint point) => point.Position >= Snapshot.At.Position && point.Position <= Last.Position
         && PointAt(point.Position) == point;
@@ -185,17 +189,17 @@ internal sealed class ReplicatedLog
     }
 
     /// <summary>
-    /// Moves the first <paramref name="count"/> entries to the in-memory cache, and trims the cache. The size of the
-    /// moved entries is derived by subtraction instead of being measured, because a small state is compacted very
-    /// often.
+    /// Moves the first <paramref name="count"/> entries to the in-memory cache, and trims the cache.
     /// </summary>
     private void MoveToCache(int count)
     {
         Invariant.That(count > 0 && count <= _entries.Count, count, _entries.Count);
         _cachedEntries.AddRange(_entries.Take(count));
         _entries.RemoveRange(0, count);
+        // Measure the few entries that remain, and not the many moved ones, because compaction can be frequent.
         var remainingBytes = _entries.Sum(entry => entry.Command.CountBytes());
-        _cachedBytes = _cachedBytes + _entryBytes - remainingBytes;
+        var movedBytes = _entryBytes - remainingBytes;
+        _cachedBytes += movedBytes;
         _entryBytes = remainingBytes;
 
         // Drop the oldest cached entries, as long as the rest still fills the cache.

@@ -5,8 +5,8 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// Downloads a snapshot from the leader, for a member that is too far behind to catch up from the log. It fetches one
-/// piece at a time, so neither the leader nor the link has to buffer all of it. The member keeps its old state until
-/// the last piece has arrived.
+/// chunk (<c>Piece</c>) at a time, so neither the leader nor the link has to buffer all of it. The member keeps its old
+/// state until the last chunk has arrived.
 /// </summary>
 internal sealed class SnapshotReceiver
 {
@@ -20,7 +20,8 @@ internal sealed class SnapshotReceiver
         _chunks.Clear();
     }
 
-    /// <returns>The snapshot, if it is complete already.</returns>
+    /// <summary>Starts to download the offered snapshot, and discards any earlier download.</summary>
+    /// <returns>The snapshot if it has no chunks, and so is complete already; otherwise null.</returns>
     public StateSnapshot? OnOffered(NodeId from, SnapshotOffered offered, Effects effects)
     {
         Invariant.That(offered.Head.At.Position > 0, offered.Head.At.Position);
@@ -29,7 +30,8 @@ internal sealed class SnapshotReceiver
         return RequestNextOrFinish(from, offered.View, offered.Head, effects);
     }
 
-    /// <returns>The snapshot, if this was its last piece.</returns>
+    /// <summary>Stores the chunk if it is the next one of the current download, and ignores it otherwise.</summary>
+    /// <returns>The snapshot if this was its last chunk; otherwise null.</returns>
     public StateSnapshot? OnChunk(NodeId from, PieceGiven chunk, Effects effects)
     {
         if (_head is not { } head || chunk.At != head.At || chunk.Index != _chunks.Count) return null;

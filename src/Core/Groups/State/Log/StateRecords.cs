@@ -10,9 +10,10 @@ public sealed partial record LogRecord(LogEntry Entry) : Record
     public override ulong Key => Entry.At.Position;
 
     /// <summary>
-    /// Messages may leave before this record is durable only if it is a client's change, which nothing acts on before
-    /// its commit. An operator's decision takes effect as soon as it is in a log, and the first entry of a view marks
-    /// the log as complete.
+    /// Whether outgoing messages may leave before this record is durable. They may only if the entry is a client's
+    /// change (a command with a session), because nothing acts on that before its commit. Other entries do have an
+    /// effect earlier: an operator's command counts as soon as it is in a log, and the first entry of a view marks the
+    /// log as complete.
     /// </summary>
     internal override bool MayBeOvertaken => Entry.Command.Session is not null;
 }
@@ -21,12 +22,14 @@ public sealed partial record LogRecord(LogEntry Entry) : Record
 /// Identifies this node's newest complete snapshot. It is written after the snapshot's pieces, and before older pieces
 /// are deleted.
 /// </summary>
-/// <param name="Generation">Distinguishes the pieces of this snapshot from those of others.</param>
+/// <param name="Generation">
+/// The number of the snapshot, which its pieces carry too. It is unrelated to the cluster's generation.
+/// </param>
 [Wire(10, 33), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SnapshotRecord(ulong Generation, SnapshotHead Head) : Record;
 
-/// <summary>One piece of a snapshot.</summary>
+/// <summary>One piece (chunk) of the snapshot whose number is <paramref name="Generation"/>.</summary>
 [Wire(10, 34), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, StatePiece Piece) : Record

@@ -10,6 +10,7 @@ namespace Ocf.Groups;
 [Wire, Since(FeatureLevel.AuditRecords)]
 internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string Key, bool IsRemoved)
 {
+    /// <summary>The text that describes this change in an audit event.</summary>
     public string Line => $"change={(IsRemoved ? "removed" : "set")} key={StateTopic.Quote(Key)}";
 
     public string FormatLine(ulong revision) =>
@@ -17,14 +18,14 @@ internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string
 }
 
 /// <summary>Records what one command of a client has changed. It is formatted only when someone reads it.</summary>
-/// <param name="Number">The record's number among the events of the audit topic.</param>
-/// <param name="IsAdministrative">The command has changed a key of the cluster.</param>
+/// <param name="Number">The record's number in the audit topic, the stream of events to which clients subscribe.</param>
+/// <param name="IsAdministrative">The command has changed one of the cluster's internal keys.</param>
 [Wire, Since(FeatureLevel.AuditRecords)]
 internal sealed partial record AuditRecord(
     ulong Number, ulong Revision, NodeId Node, StateAuthor Author, bool IsAdministrative,
     [Max(AuditRecord.MaxKeys)] IReadOnlyList<AuditedKey> Keys)
 {
-    /// <summary>The number of lines of maximum length that fit in one event.</summary>
+    /// <summary>The most keys in one record. Each key is a line of text, and this many always fit in one event.</summary>
     public const int MaxKeys = 24;
 
     public string Text => string.Join('\n', Keys.Select(each => each.FormatLine(Revision)));
@@ -60,11 +61,11 @@ internal sealed partial record AuditPiece([Max(StatePiece.MaxParts)] IReadOnlyLi
 }
 
 /// <summary>
-/// The most recent changes that clients have made to the replicated state. They are stored apart from the entries,
-/// because an entry for each would triple the work of a write. Administrators' changes have their own ring buffer, so
-/// that a flood of other writes cannot evict them.
+/// The most recent changes that clients have made to the replicated state. The records are not stored as entries of the
+/// state, because that would triple the work of a write. Administrative records have their own queue, so that a flood
+/// of other writes cannot evict them.
 /// </summary>
-/// <remarks>The sizes are rules of the state machine: to change one needs a new protocol level.</remarks>
+/// <remarks>All members must evict the same records, so changing a limit needs a new protocol level.</remarks>
 internal sealed class AuditTrail
 {
     public const int MaxRecords = 1000;
@@ -127,6 +128,7 @@ internal sealed class AuditTrail
         if (chunk.Count > 0) yield return new AuditPiece(chunk);
     }
 
+    /// <summary>A first-in, first-out queue of records that tracks their total size.</summary>
     private sealed class RecordQueue
     {
         // The first part of the list holds dropped records. They are removed in bulk, because each removal shifts the

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// A client asks for the revision with which to open a session (Raft thesis 6.3). The node answers at once and keeps
-/// nothing: the first change of the session registers it.
+/// A client's request to open a session, in which its changes can be retried safely (Raft thesis 6.3). The node only
+/// answers with the current revision of the state, and stores nothing. The session's first change registers it.
 /// </summary>
 /// <param name="IsLocal">The session is for the keys under <c>local/</c>, which have revisions of their own.</param>
 [Wire(10, 28), Since(FeatureLevel.ClientSessions)]
@@ -35,7 +35,10 @@ public sealed partial record SessionSequence([Fixed64] ulong Id, ulong Opened, u
 public sealed partial record SessionResult(SessionSequence Change, ulong Revision, StateResult Result);
 
 /// <summary>One chunk of the client sessions in a snapshot.</summary>
-/// <param name="Horizon">The revision of the last change made by the most recently expired session.</param>
+/// <param name="Horizon">
+/// The revision of the last change made by the most recently expired session. An unknown session that was opened before
+/// this revision counts as expired, and any other as new.
+/// </param>
 [Wire, Since(FeatureLevel.ClientSessions)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record SessionPiece(

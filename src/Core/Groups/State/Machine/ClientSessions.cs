@@ -8,10 +8,11 @@ namespace Ocf.Groups;
 /// needed.
 /// </summary>
 /// <remarks>
-/// The thesis registers a session with a separate command, to distinguish new sessions from expired ones. Here a
-/// session instead carries a revision from before its first change, and the horizon is the revision of the last change
-/// of the most recently expired session. Every expired session was thus opened before the horizon, so an unknown
-/// session that was opened later is new. This saves each short-lived client a commit.
+/// A change from an unknown session must be applied if the session is new, and refused if it has expired. The thesis
+/// tells the two apart by registering each session with a separate command, which costs a commit. Here a session
+/// instead carries the revision at which it was opened. The table keeps a horizon: the revision of the last change of
+/// the most recently expired session. Every expired session was opened before the horizon, so an unknown session that
+/// was opened later must be new.
 /// </remarks>
 internal sealed class ClientSessions
 {
@@ -30,7 +31,8 @@ internal sealed class ClientSessions
     public int Count => _byId.Count;
 
     /// <summary>
-    /// The hash of all sessions. It is zero until the first session, so the digest of a level 2 state is unaffected.
+    /// The hash of all sessions. It is zero without any, so it does not change the state's digest at protocol level 2,
+    /// which has no sessions.
     /// </summary>
     public ulong Digest => _digest ^ _horizon;
 
@@ -57,8 +59,13 @@ internal sealed class ClientSessions
     public StateResult? FindRetryResult(SessionSequence change, ulong revision)
     {
         if (!_byId.TryGetValue(GetSessionKey(change), out var session))
-            return change.Opened < _horizon || change.Opened > revision ? Expired : null;
+        {
+            var mayHaveExpired = change.Opened < _horizon;
+            var isFromAnotherLog = change.Opened > revision;
+            return mayHaveExpired || isFromAnotherLog ? Expired : null;
+        }
 
+        // A higher sequence number is a new change, and the same one a retry. The result for a lower one is gone.
         var last = session.Value;
         if (change.Sequence > last.Change.Sequence) return null;
         return change.Sequence == last.Change.Sequence ? last.Result : Expired;

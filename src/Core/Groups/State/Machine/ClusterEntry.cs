@@ -17,16 +17,20 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     /// <summary>The key prefix under which the coordinator stores operators' commands.</summary>
     public const string Decisions = Prefix + "decisions/";
 
-    /// <summary>The key prefix for databases, and the name of the entry that proves which copies are current.</summary>
-    internal const string DatabasePrefix = Prefix + "attributes/database/", DatabaseRecordName = "record";
+    /// <summary>The key prefix of the entries about replicated databases.</summary>
+    internal const string DatabasePrefix = Prefix + "attributes/database/";
 
-    /// <summary>The prefix of the name under which each copy of a database reports.</summary>
+    /// <summary>The last key segment of the entry that records which copies of a database are current.</summary>
+    internal const string DatabaseRecordName = "record";
+
+    /// <summary>How the last key segment begins in the entry where a database copy reports its progress.</summary>
     internal const string DatabaseCopyPrefix = "copy-";
 
-    /// <summary>
-    /// The key prefix for data that a database's agents share, and the names of their progress entries.
-    /// </summary>
-    internal const string PostgreSqlPrefix = Prefix + "postgresql/", Archived = "archived", KeptFrom = "kept-from";
+    /// <summary>The key prefix of the data that the agents of a PostgreSQL database share.</summary>
+    internal const string PostgreSqlPrefix = Prefix + "postgresql/";
+
+    /// <summary>The last key segments of the progress entries under <see cref="PostgreSqlPrefix"/>.</summary>
+    internal const string Archived = "archived", KeptFrom = "kept-from";
 
     /// <summary>Whether the key is that of one of the cluster's internal entries.</summary>
     public static bool IsMeant(string key) => key.StartsWith(Prefix, StringComparison.Ordinal);
@@ -38,10 +42,10 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     internal static bool IsProgressKey(string key)
     {
         if (!IsMeant(key)) return false;
-        var name = key.AsSpan(key.LastIndexOf(StateLimits.Below) + 1);
-        return key.StartsWith(DatabasePrefix, StringComparison.Ordinal)
-            ? name.StartsWith(DatabaseCopyPrefix, StringComparison.Ordinal)
-            : key.StartsWith(PostgreSqlPrefix, StringComparison.Ordinal) && name is Archived or KeptFrom;
+        var lastSegment = key.AsSpan(key.LastIndexOf(StateLimits.Below) + 1);
+        if (key.StartsWith(DatabasePrefix, StringComparison.Ordinal))
+            return lastSegment.StartsWith(DatabaseCopyPrefix, StringComparison.Ordinal);
+        return key.StartsWith(PostgreSqlPrefix, StringComparison.Ordinal) && lastSegment is Archived or KeptFrom;
     }
 
     /// <summary>Whether the key is that of an entry which stores an operator's command.</summary>

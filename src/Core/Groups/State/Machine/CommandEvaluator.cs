@@ -41,7 +41,8 @@ internal static class CommandEvaluator
             var canWait = action is { Kind: StateActionKind.Hold, IsExclusive: true } && entry.IsExclusive;
 
             // A held entry can only be waited for, and a permanent entry cannot be held.
-            var isBlocked = entry.Holder is not null ? !canWait : action.Kind == StateActionKind.Hold;
+            var isHeld = entry.Holder is not null;
+            var isBlocked = isHeld ? !canWait : action.Kind == StateActionKind.Hold;
             if (isBlocked) return StateOutcome.Held;
 
             // The queue is stored in the entry, so it is limited both in length and by the entry's size.
@@ -51,10 +52,11 @@ internal static class CommandEvaluator
         }
 
         var fitsByEstimate = addedBytes == 0 || addedBytes <= editor.FreeBytes;
+        // An operator's command is carried out even if the state is full.
         if (fitsByEstimate || command.IsOperatorCommand) return StateOutcome.Done;
 
-        // The exact check also counts the space that is given back. Protocol level 2 has only the estimate, so it
-        // refuses even to replace a value when the state is full.
+        // The estimate does not fit, so check exactly, counting the space that is given back. Protocol level 2 has no
+        // exact check, and so refuses even to replace a value when the state is full.
         if (machine.Level < FeatureLevel.StateReserves) return StateOutcome.Full;
         return machine.Space.HasRoomFor(PredictChanges(machine, command)) ? StateOutcome.Done : StateOutcome.Full;
     }

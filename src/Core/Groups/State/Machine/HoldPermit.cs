@@ -4,8 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Requests a permit of a semaphore, which the client holds for as long as the request lasts. Each place in the queue
-/// is a separate exclusive entry, so the answers and the rules for a lost node are those of <see cref="HoldEntry"/>.
+/// Requests a permit of a semaphore, which the client holds for as long as the request lasts. Each request, whether it
+/// has a permit or waits, has its own exclusive entry in the replicated state, called its place. The places of a
+/// semaphore form its queue, in the order of their creation. The answers, and the rules for a lost node, are those of
+/// <see cref="HoldEntry"/>.
 /// </summary>
 /// <param name="Limit">
 /// The client holds a permit once fewer than this many clients are ahead of it in the queue.
@@ -37,8 +39,7 @@ internal sealed partial record HoldPermit(
         key.Length == placeKey.Length && key.AsSpan().StartsWith(placeKey.AsSpan(..^IdDigits));
 
     /// <summary>
-    /// Returns the creation revisions of all places in the same queue as the given one, in order. New places always
-    /// come later.
+    /// Returns the creation revisions of all places in the same queue as the given one, in ascending order.
     /// </summary>
     public static ulong[] GetQueueRevisions(string placeKey, StateMachine machine) =>
     [
@@ -49,9 +50,13 @@ internal sealed partial record HoldPermit(
     ];
 
     /// <summary>
-    /// Whether the place created at the given revision holds a permit. Places with the same revision each count as
-    /// ahead of the other.
+    /// Whether the place created at the given revision holds a permit, because it is among the first
+    /// <paramref name="limit"/> places. If two places have the same revision, each counts as ahead of the other.
     /// </summary>
-    public static bool HoldsPermit(ulong[] queueRevisions, ulong createdRevision, int limit) =>
-        queueRevisions.Length <= limit || createdRevision < queueRevisions[limit];
+    public static bool HoldsPermit(ulong[] queueRevisions, ulong createdRevision, int limit)
+    {
+        if (queueRevisions.Length <= limit) return true;
+        var firstRevisionBeyondLimit = queueRevisions[limit];
+        return createdRevision < firstRevisionBeyondLimit;
+    }
 }

@@ -12,9 +12,10 @@ internal readonly partial record struct RemovalMark([Max(StateLimits.Key)] strin
 internal sealed partial record StoredMarks(ulong From, [Max(RemovalMarks.MaxMarks)] IReadOnlyList<RemovalMark> Marks);
 
 /// <summary>
-/// A bounded summary of the key prefixes under which entries were removed, and at which revision. An entry shows when
-/// it was written, but a removal leaves no trace, so only these marks can prove that a watch has missed nothing. They
-/// may report a removal that did not happen, but never miss one.
+/// A bounded summary of the key prefixes under which entries were removed, and at which revision. A client that resumes
+/// watching a prefix needs to know whether anything there has changed since a given revision. An existing entry shows
+/// when it was written, but a removed one leaves no trace, so the marks answer for removals. They may report a removal
+/// that did not happen, but never miss one.
 /// </summary>
 internal sealed class RemovalMarks
 {
@@ -35,6 +36,7 @@ internal sealed class RemovalMarks
     public RemovalMarks(ulong revision, Payload stored = default)
     {
         _untrackedUpTo = revision;
+        // Empty bytes decode with From as zero. Nothing is then known about the removals up to the revision.
         if (!stored.DecodesAs<StoredMarks>(storedMarks => storedMarks.From > 0)) return;
         var (firstRevision, marks) = stored.Unpack<StoredMarks>();
         _untrackedUpTo = firstRevision - 1;
@@ -69,6 +71,7 @@ internal sealed class RemovalMarks
     /// <summary>Records a removal in the mark that covers the key, or else in a new mark.</summary>
     private void Add(string key, ulong revision)
     {
+        // Find where the key sorts among the marks. Only the mark just before that index can cover the key.
         var index = 0;
         while (index < _marks.Count && string.CompareOrdinal(_marks[index].Prefix, key) <= 0) index++;
         if (index > 0 && Covers(_marks[index - 1].Prefix, key))
@@ -110,7 +113,7 @@ internal sealed class RemovalMarks
             longestCommonLength = commonLength;
         }
 
-        // The mark of the common prefix absorbs both marks, and gets the later of their revisions.
+        // Adding the common prefix absorbs both marks. The revision zero gives way to the later of their revisions.
         Add(Truncate(_marks[closestIndex].Prefix, longestCommonLength), revision: 0);
         Invariant.That(_marks.Count < MaxMarks, _marks.Count);
     }

@@ -9,7 +9,10 @@ namespace Ocf.Groups;
 /// <param name="Key">
 /// For a new session, the key of the barrier or group. Otherwise the prefix that the session's key must have.
 /// </param>
-/// <param name="Session">The number of the call by which the client has opened its session; null to open one.</param>
+/// <param name="Session">
+/// The client's own number for the call that opened its session; null to open one. It differs from
+/// <see cref="SessionCall.Session"/>, which the node assigns.
+/// </param>
 public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session, Payload Data) : Event
 {
     /// <summary>
@@ -25,8 +28,10 @@ internal sealed record SessionUndo(ClientCall Call) : Event;
 /// <param name="Key">What the key of the session must begin with.</param>
 public sealed record SessionWithdrawal(ClientCall Call, string Key) : Event;
 
-/// <summary>An event of a session, as recorded in the log.</summary>
-/// <param name="Session">The number of the command that opened the session; zero in that command itself.</param>
+/// <summary>One step of a session, in the form in which the node submits it to the replicated log.</summary>
+/// <param name="Session">
+/// The number that the node gave the command that opened the session; zero in that command itself.
+/// </param>
 /// <param name="About">
 /// Depends on the step: the number of the cancelled request, the revision that set the timer, or the bit set of the
 /// lost nodes.

@@ -8,11 +8,14 @@ namespace Ocf.Groups;
 /// <param name="Conditions">Preconditions. If one fails, nothing is changed.</param>
 /// <param name="Once">
 /// An idempotency key chosen by the client: a second command with the same key changes nothing and gets the result of
-/// the first. Empty if the command is never retried. Keys that begin with <c>cluster/</c> are for components. A key
-/// that the state has evicted counts as new, so only a <see cref="SessionSequence"/> makes every retry safe.
+/// the first. Empty if the command is never retried. Keys that begin with <c>cluster/</c> are for components. The state
+/// remembers only the latest keys, so a very late retry would be applied again. A <see cref="SessionSequence"/> in
+/// <paramref name="Session"/> has no such gap.
 /// </param>
 /// <param name="Author">For the audit trail; absent if no client has written the command itself.</param>
-/// <param name="QuorumOf">The key of a group that must have quorum at this place of the log; empty for none.</param>
+/// <param name="QuorumOf">
+/// The key of a voting group that must have quorum when the command is applied; empty for none.
+/// </param>
 /// <param name="MaxSessions">
 /// For a command with a session, the value of <c>client-sessions</c> on the client's node. The command carries it
 /// because members apply a new configuration at different log positions, yet must expire the same sessions.
@@ -34,7 +37,8 @@ public sealed partial record StateCommand(
     public static StateCommand Nothing { get; } = new(Conditions: [], Actions: []);
 
     /// <summary>
-    /// Whether this is an operator's command, which <see cref="OperatorCommandReporter"/> reports before its commit.
+    /// Whether this stores an operator's command, such as standby. Unlike other changes, such a command is reported to
+    /// the components (<see cref="OperatorCommandReporter"/>) before it is committed.
     /// </summary>
     internal bool IsOperatorCommand => Actions.Count > 0 && ClusterEntry.IsOperatorCommandKey(Actions[0].Key);
 
@@ -59,7 +63,7 @@ public sealed partial record StateCommand(
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record StateAuthor([Max(32)] string User, long At);
 
-/// <summary>A request whose changes are audited. The port that receives it names the author.</summary>
+/// <summary>A request whose changes are audited. The component that receives it fills in the author.</summary>
 internal interface IAuditedRequest
 {
     ClientRequest WithAuthor(StateAuthor author);
@@ -82,7 +86,8 @@ public enum StateActionKind
     Remove,
 
     /// <summary>
-    /// Creates the entry and holds it for as long as the request lasts, or waits until that is possible.
+    /// Creates the entry with the request as its holder, so that the entry is removed when the request ends. An
+    /// exclusive request can instead wait for an exclusive entry that has another holder.
     /// </summary>
     Hold,
 
@@ -99,15 +104,17 @@ public enum StateActionKind
     Publish,
 
     /// <summary>
-    /// Gives an entry a value, and removes every entry below it (<see cref="StateLimits.Below"/>), unless it has that
-    /// value already.
+    /// Sets the entry's value. If that changes the value, it also removes every entry whose key is below this one
+    /// (<see cref="StateLimits.Below"/>).
     /// </summary>
     Renew,
 
     /// <summary>Runs the <see cref="StateProcedure"/> that owns the key. A call is alone in its command.</summary>
     Call,
 
-    /// <summary>Adds to an integer, or to zero where there is no entry. No other action has the same key.</summary>
+    /// <summary>
+    /// Adds to an integer, or to zero where there is no entry. No other action of the command may have the same key.
+    /// </summary>
     Add,
 
     /// <summary>
@@ -122,7 +129,7 @@ public enum StateActionKind
 /// For <c>Release</c>, the number of the caller's own request that ends. For <c>Age</c>, the revision of the entry.
 /// </param>
 /// <param name="Node">For <c>NodeLeft</c> and <c>NodeOver</c>, the node concerned.</param>
-/// <param name="Life">The last incarnation of that node to which the action applies.</param>
+/// <param name="Life">The last incarnation of that node whose clients lose what they hold.</param>
 /// <param name="Data">For a call, its arguments. Otherwise the time to live, if there is one.</param>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]

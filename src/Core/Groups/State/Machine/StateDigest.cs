@@ -15,6 +15,7 @@ internal static class StateDigest
         hash = Mix(hash, entry.Holder ?? default);
         foreach (var (caller, value) in entry.Waiting) hash = Mix(Mix(hash, caller), value);
         foreach (var dataByte in entry.Data.Bytes.Span) hash = Mix(hash, dataByte);
+        // The default type adds nothing to the hash.
         return entry.Type == StateType.Text ? hash : Mix(hash, (ulong)entry.Type);
     }
 
@@ -39,6 +40,7 @@ internal static class StateDigest
     private static ulong Mix(ulong hash, ProgramCall caller) =>
         Mix(Mix(Mix(hash, caller.Node.Packed), caller.Life), caller.Number);
 
+    // The shift folds the high bits into the low ones, which a multiplication alone never does.
     private static ulong Mix(ulong hash, ulong number) =>
         unchecked(((hash ^ number) * GoldenRatio) ^ (hash >> 29));
 

@@ -94,7 +94,7 @@ internal sealed class StateEntries
         var (hintPage, hintIndex) = _lastLookup;
         var isHintInRange = hintIndex >= 0 && hintPage < _pages.Count && hintIndex < _pages[hintPage].Count;
         if (isHintInRange && _pages[hintPage][hintIndex].Key == key) return _lastLookup;
-        // The last page that does not begin after the key. The first page also takes the keys before its own.
+        // Binary search for the last page whose first key is not after this key. If there is none, use the first page.
         var page = 0;
         var lastPage = _pages.Count - 1;
         while (page < lastPage)

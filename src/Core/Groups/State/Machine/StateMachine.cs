@@ -20,13 +20,13 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 {
-    /// <summary>How many results are kept by <see cref="StateCommand.Once"/>, for clients without sessions.</summary>
+    /// <summary>How many results are kept for commands with an idempotency key, which have no session.</summary>
     private const int MaxResults = 10_000;
 
     /// <summary>The same limit at protocol level 2, which has no client sessions.</summary>
     private const int MaxResultsAtLevel2 = 1000;
 
-    /// <summary>The most snapshot pieces for entries. The rest are for results, sessions and audit records.</summary>
+    /// <summary>The most snapshot chunks for entries. The other 1024 are for results, sessions and audit records.</summary>
     private const int MaxEntryChunks = SnapshotHead.MaxPieces - 1024;
 
     private readonly StateProcedure[] _procedures = [.. procedures];
@@ -250,7 +250,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
         // The next snapshot is due when the log has grown in proportion to this size. The size includes sessions and
         // results. Otherwise, with few entries and many results, a few small commands would trigger a snapshot that
-        // rewrites all the results.
+        // rewrites all the results. Only the results beyond the small limit of protocol level 2 count.
         var countedResults = Math.Max(0, _results.Count - MaxResultsAtLevel2);
         var size = Bytes + Trail.Bytes + StateLimits.Overhead * (SessionCount + countedResults);
         return new StateSnapshot(new SnapshotHead(LastApplied, Digest, chunks.Count, size, callers, Cluster), chunks);
@@ -376,7 +376,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             // An exclusive entry stays until its holder can no longer run, which NodeLeft does not prove. A mere waiter
             // can be dropped safely.
             var keepsHolder = entry.IsExclusive && !isIncarnationOver;
-            Release(entry, call => IsOfEndedIncarnation(call) && !(keepsHolder && call == entry.Holder), reason);
+            bool IsProtectedHolder(ProgramCall call) => keepsHolder && call == entry.Holder;
+            Release(entry, call => IsOfEndedIncarnation(call) && !IsProtectedHolder(call), reason);
         }
 
         bool IsOfEndedIncarnation(ProgramCall call) => call.Node == action.Node && call.Life <= action.Life;
