@@ -44,8 +44,8 @@ public static class LifeSettings
     }
 
     /// <summary>
-    /// Whether a setting for which the strict rules demand a restart can change in a running node after all. No such
-    /// change may give other fence devices to a remaining node, which is a node that both configurations have.
+    /// Whether a setting for which the strict rules demand a restart can change in a running node after all. The
+    /// "remaining" nodes are those that both configurations have. Their fence devices must stay the same.
     /// </summary>
     private static bool CanChangeWithoutRestart(string path, ClusterConfiguration first, ClusterConfiguration second)
     {
@@ -54,12 +54,12 @@ public static class LifeSettings
         // Disarming and topology changes are possible if every remaining node keeps its watchdog.
         if (path == "properties.fencing-disarmed" || path.StartsWith("fencing-topology.", StringComparison.Ordinal))
             return remainingNodes.Select(node => first.FindWatchdog(node)?.Id == second.FindWatchdog(node)?.Id)
-                .All(same => same);
+                .All(keepsWatchdog => keepsWatchdog);
 
         // Quorum options, cluster properties, and the votes and number of a node can always change.
         if (path.Split('.') is ["quorum", _] or ["properties", _] or ["nodes", .., "votes" or "number"]) return true;
 
-        // The setting 'remote' differs only because its node is added or removed.
+        // A node's setting 'remote' needs no restart if it differs only because that node is added or removed.
         var addedOrRemoved = first.AllNodes - remainingNodes;
         if (addedOrRemoved.Select(first.NameOf).Any(name => path == $"nodes.{name}.remote")) return true;
         return first.Fencing.Any(device => device.Owns(path) && CanDeviceChangeWithoutRestart(device));
@@ -77,8 +77,9 @@ public static class LifeSettings
     }
 
     /// <summary>
-    /// Whether the current members would not be a majority after the change. A single node is exempt, because it keeps
-    /// its old votes until an added node is present; several nodes could not agree on that.
+    /// Whether the current nodes would hold no majority of the votes after the change. A cluster of one node is exempt,
+    /// because it goes on using the old votes until an added node is present. Several nodes could not agree on when to
+    /// switch to the new votes.
     /// </summary>
     private static bool LosesQuorum(ClusterConfiguration now, ClusterConfiguration next) =>
         now.MemberNodes.Count > 1 && !new Votes(next.Nodes).IsMajority(now.MemberNodes);
@@ -128,8 +129,8 @@ public static class LifeSettings
         || !new Votes(first.Nodes).IsMajority(second.MemberNodes);
 
     /// <summary>
-    /// Adds the paths of the settings that need a restart, among those of the first configuration that the second lacks
-    /// or has with another value. <c>KeepsForLife</c> says that a component reads a setting only once per incarnation.
+    /// Adds to <paramref name="paths"/> each setting of <paramref name="first"/> that needs a restart, and that is
+    /// missing or different in <paramref name="second"/>.
     /// </summary>
     private static void AddRestartSettings(
         ClusterConfiguration first, ClusterConfiguration second, bool nodeChangeNeedsRestart, SortedSet<string> paths)
@@ -140,9 +141,13 @@ public static class LifeSettings
         var everyChangeNeedsRestart = kinds.Any(kind =>
             !Composition.Kinds.Contains(kind) && !kind.Hears.Contains(typeof(Reconfigured)));
         foreach (var setting in SettingList.Of(first).Except(SettingList.Of(second)))
-            if (everyChangeNeedsRestart || IsStructuralSetting(setting.Path, nodeChangeNeedsRestart)
-                || kinds.Any(kind => kind.KeepsForLife(first, setting.Path)))
-                paths.Add(setting.Path);
+        {
+            // KeepsForLife means that a component reads the setting only once per incarnation.
+            var needsRestart = everyChangeNeedsRestart
+                || IsStructuralSetting(setting.Path, nodeChangeNeedsRestart)
+                || kinds.Any(kind => kind.KeepsForLife(first, setting.Path));
+            if (needsRestart) paths.Add(setting.Path);
+        }
     }
 
     /// <summary>Whether a setting determines which nodes and components exist.</summary>

@@ -17,7 +17,7 @@ namespace Ocf.Plugins;
 /// current view contains none of them.
 /// </remarks>
 /// <param name="stack">The components of the node.</param>
-/// <param name="tell">Gives the node a command before its next step.</param>
+/// <param name="tell">A callback that delivers an event to the node before its next step.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeRemoval(Stack stack, Action<Event> tell)
 {
@@ -27,18 +27,19 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
     private View? View => stack.Context.IsRemote ? stack.Of<RemoteAttachment>().View : stack.Of<IMembership>().View;
 
     /// <summary>
-    /// Returns whether the change may be applied. Call it between steps until it returns true, and only then write the
-    /// file.
+    /// Returns whether the change may be applied. Call this between the node's steps until it returns true, and only
+    /// then write the new cluster file.
     /// </summary>
     /// <param name="next">The configuration that the node is about to apply.</param>
     /// <param name="runs">
-    /// The last revision that the node has stored. A later revision that lacks the removed nodes makes the removal
-    /// safe.
+    /// The number of the last revision of the cluster file that the node has stored.
     /// </param>
     public bool TryPrepare(ClusterConfiguration next, ulong runs)
     {
+        var storedRevision = runs;
         var removed = stack.Context.Configuration.AllNodes - next.AllNodes;
-        var isRemovalSafe = removed.IsEmpty || AreKnownOff(removed) || AreAbsentFromLaterRevision(removed, runs);
+        var isRemovalSafe =
+            removed.IsEmpty || AreKnownOff(removed) || AreAbsentFromLaterRevision(removed, storedRevision);
         var dismissed = isRemovalSafe ? removed : NodeSet.Empty;
 
         // A remote node has no part in agreeing on views, so it dismisses no node. It still waits below, because the
@@ -63,9 +64,9 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
     /// once a majority of its nodes has formed a view under it, and therefore knew the removed nodes to be off.
     /// </summary>
     /// <remarks>
-    /// This lets a node that was away catch up. It cannot learn which nodes are off, because the others keep it out
-    /// until it applies the change. A report that just one node has applied the revision is not enough, because since
-    /// then a removed node may have formed a quorum with this node.
+    /// This lets a node that was away catch up. Such a node cannot learn which nodes are off, because the members keep
+    /// it out until it applies the change. The revision must be settled, and not merely applied by one node. Otherwise
+    /// a removed node may since have formed a quorum with the node that is catching up.
     /// </remarks>
     private bool AreAbsentFromLaterRevision(NodeSet nodes, ulong storedRevision) =>
         stack.Of<ConfigurationChanges>().Settled is var (settledRevision, settledNodes)

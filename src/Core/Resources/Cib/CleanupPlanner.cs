@@ -3,7 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Plans the deletion of obsolete status records: those of removed resources, and of expired failures.
+/// Plans the deletion of obsolete status records from a CIB, which is Pacemaker's document of configuration and status.
+/// A record is obsolete if its resource was removed, or its failure has expired. <see cref="Scheduler"/> runs this.
 /// </summary>
 internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, StepTable table)
 {
@@ -67,7 +68,8 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
 
     /// <summary>
     /// Plans to delete the record with the given id on a node. If the resource's <paramref name="steps"/> are given,
-    /// the deletion waits for its stop on that node.
+    /// the deletion waits for its stop on that node. The record is kept if the resource has failed, or if the node is
+    /// unreachable, in standby or shutting down.
     /// </summary>
     private void PlanDeletion(string id, Node node, ResourceSteps? steps)
     {
@@ -86,10 +88,13 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
     {
         Invariant.That(instance.IsPrimitive);
         if (!IsReachable(node) || instance.IsBlocked || state.Options.Maintenance) return;
-        // A guest node will not be there to clear anything if its container cannot start.
+        // A guest node runs inside a container resource. If the container cannot start, the node cannot clear anything.
         if (node.Connection?.Container is { } container && table.GetSteps(container).Start is { IsPossible: false })
             return;
+
+        // An unmanaged resource that is no longer configured keeps its fail count.
         if (instance is { IsOrphan: true, IsManaged: false }) return;
+
         var failures = new FailCount(state, instance, node);
         var isOutdated = _changes.HasOutdatedFailure(instance, node);
         var areFailuresObsolete = failures.HasExpired || IsDeletedResource(instance);

@@ -14,15 +14,25 @@ internal sealed class FailureLimits(ClusterState state)
     {
         var threshold = instance.Meta.GetScore("migration-threshold", Score.Infinity);
         if (threshold <= 0) return;
+        // A blocked resource is marked as unmanaged too, but its failures still count.
         var isUnmanaged = !instance.Root.IsManaged && !instance.IsManaged;
         if (isUnmanaged && !instance.IsBlocked) return;
-        // Ignored failures cause no ban, except in a clone whose instance is not the connection to a remote node.
-        if (instance is { IsFailureIgnored: true } and ({ EnclosingClone: null } or { RemoteNode: { } })) return;
+
+        // Failures with 'on-fail: ignore' cause a ban only for an ordinary instance of a clone.
+        var isConnectionToRemoteNode = instance.RemoteNode is not null;
+        var isOrdinaryCloneInstance = instance.EnclosingClone is not null && !isConnectionToRemoteNode;
+        if (instance.IsFailureIgnored && !isOrdinaryCloneInstance) return;
+
         var failures = new FailCount(state, instance, node);
         if (failures.Count < threshold || failures.HasExpired) return;
+
+        // A failure no longer counts once the resource's parameters have changed.
         if (new ParameterChangeDetector(state).HasOutdatedFailure(instance, node)) return;
+
+        // A resource in a bundle can run only on the node that is its container, so a ban there stops it.
         if (instance.BundleNode == node) instance.NextRole = Role.Stopped;
-        // Any instance of an anonymous clone would fail there.
+
+        // The instances of an anonymous (not unique) clone are interchangeable, so the whole clone is banned.
         BanWithChildren(instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance, node);
     }
 

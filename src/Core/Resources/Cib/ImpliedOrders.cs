@@ -26,6 +26,8 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         {
             // Whether a resource must be stopped is known only after its probes.
             if (firstTask == "stop") Order(FindActions(first, "probe"), FindActions(then, thenTask));
+
+            // Apply the constraint to all instances of "first". For a clone, only Pacemaker does that.
             if (first.Clone is null || state.HasQuirk(Quirk.OrdersSpanClones))
                 Order(FindActions(first, firstTask), FindActions(then, thenTask));
         }
@@ -102,6 +104,8 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         Order(FindActions(primitive, "probe"), FindActions(primitive, "reload-agent", "migrate_to"));
         Order(FindActions(primitive, "probe", "stop", "demote", "reload-agent"), FindActions(primitive, "monitor"));
         if (primitive.IsOrphan) Order(FindActions(primitive, "clear_failcount"), FindActions(primitive, "stop"));
+
+        // If the resource's next node is a remote node that is not connected yet, the stop waits for the connection.
         if (primitive.Target?.Connection is { IsActive: false } connection)
             Order(FindActions(connection, "start"), FindActions(primitive, "stop"));
 
@@ -162,10 +166,11 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         var actions = _actionsByTask[(null, task)].Where(each => !each.IsPseudo)
             .OrderBy(each => each.Node?.Name, StringComparer.Ordinal);
 
-        // The actions of one batch may run in parallel. If serial, each action is a batch of its own.
+        // The actions of one batch may run in parallel. The coordinator's batch is separate, and comes last. If serial,
+        // the action itself is part of the key, so that each action is a batch of its own.
         var batches = actions.GroupBy(
-            each => (IsLast: each.Node?.Id == state.Input.Coordinator, isSerial ? each : null));
-        OrderInSequence(batches.OrderBy(batch => batch.Key.IsLast).Select(batch => batch.ToArray()));
+            each => (IsCoordinator: each.Node?.Id == state.Input.Coordinator, Action: isSerial ? each : null));
+        OrderInSequence(batches.OrderBy(batch => batch.Key.IsCoordinator).Select(batch => batch.ToArray()));
     }
 
     private IEnumerable<ClusterAction> FindFencingActions(ClusterAction stop) =>
@@ -190,7 +195,9 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     /// <summary>Orders each earlier action before each later one, except where that would create a cycle.</summary>
     private static void Order(IEnumerable<ClusterAction> earlier, ClusterAction[] laterActions)
     {
-        if (laterActions is [] || earlier.ToArray() is not [_, ..] earlierActions) return;
+        if (laterActions.Length == 0) return;
+        var earlierActions = earlier.ToArray();
+        if (earlierActions.Length == 0) return;
         foreach (var then in laterActions)
         {
             var followers = then.FindTransitiveSuccessors();

@@ -25,7 +25,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         // Maintenance ends the monitors too; a resource that is only unmanaged is still watched.
         var isUnderMaintenance = node is { IsUnderMaintenance: true } || instance.Meta.GetBoolean("maintenance")
             || state.Options.Maintenance;
-        // The loss of quorum would stop this resource if it were managed, so start no new monitor for it.
+        // An unmanaged resource survives the loss of quorum even if the policy is to stop, but gets no new monitor.
         var shouldStopForQuorum = !state.HasQuorum && state.Options.QuorumPolicy == QuorumPolicy.Stop
             && !Placement.IsManaged(instance);
         if (!isUnderMaintenance && !shouldStopForQuorum) StartMissingMonitors(steps, node, role, isStarting);
@@ -39,7 +39,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
                 && (activeNode.IsRemote || !activeNode.IsShuttingDown);
             if (!isUsable) continue;
             var stopsHere = activeNode != (instance.Target ?? node);
-            CancelObsoleteMonitors(instance, activeNode, stopsHere, isUnderMaintenance ? Role.Unknown : role);
+            var roleToMonitor = isUnderMaintenance ? Role.Unknown : role; // Unknown cancels all monitors.
+            CancelObsoleteMonitors(instance, activeNode, stopsHere, roleToMonitor);
         }
 
         Invariant.That(node is null || instance.IsPrimitive);
@@ -74,8 +75,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     }
 
     /// <summary>
-    /// Whether a node's monitors must be started again. Those of a remote node end with its connection, unless that
-    /// migrates.
+    /// Whether a node's monitors must be started again. The monitors of a remote node end when its connection resource
+    /// restarts, but not when that resource migrates.
     /// </summary>
     private bool IsReconnected(Node node) => !node.IsOnline
         || (node.Connection is { } connection
@@ -133,6 +134,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             var hasExpiredFailure =
                 OperationReplay.HasFailed(operation) && new FailCount(state, instance, node).HasExpired;
             if (hasExpiredFailure) continue;
+
+            // A node that is shutting down does not restart a monitor for changed parameters.
             if (node.IsShuttingDown || !_changes.HasChanged(instance, node, operation)) return true;
         }
         return false;
@@ -173,6 +176,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     private void CancelObsoleteMonitors(Instance instance, Node node, bool stopsHere, Role role)
     {
         Invariant.That(instance.RunningOn.Contains(node));
+        var wantsAnyMonitor = role != Role.Unknown;
         var operations = instance.Definition.Operations;
         var lastChangeCall = FindLastStateChangeCall(instance, node, ignoresRoleChanges: true);
         var recorded = instance.Records[node.Index]?.Operations ?? [];
@@ -189,13 +193,12 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
                 if (operations[index] is not { Name: "monitor", Enabled: true } operation
                     || operation.IntervalMs != runningMonitor.IntervalMs) continue;
                 isConfigured = true;
-                isWanted |=
-                    role != Role.Unknown && operation.Role != Role.Stopped && AppliesToRole(operation.Role, role);
+                isWanted |= wantsAnyMonitor && operation.Role != Role.Stopped && AppliesToRole(operation.Role, role);
             }
 
             if (isWanted || (stopsHere && isConfigured)) continue;
-            // Pacemaker treats an outdated monitor of the other role as already ended.
-            if (isConfigured && role != Role.Unknown && _changes.HasChanged(instance, node, runningMonitor)) continue;
+            // This monitor is for another role. If its parameters have changed too, Pacemaker treats it as ended.
+            if (isConfigured && wantsAnyMonitor && _changes.HasChanged(instance, node, runningMonitor)) continue;
             // A monitor that is no longer configured is cancelled only with the option stop-orphan-actions.
             if (isConfigured || state.Options.StopOrphanActions)
                 graph.Add(

@@ -13,6 +13,7 @@ internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing,
         if (!instanceSteps.Exists(HasPlannedChange)) return;
         foreach (var steps in instanceSteps)
         {
+            // Notify the instance where it runs now, and also on the node where it is going to start.
             var recipients = Array.FindAll(steps.Instance.RunningOn, node => (node.IsOnline || node.IsAvailable)
                 && Placement.IsManaged(steps.Instance) && !fencing.WillFence(node));
             foreach (var node in recipients)
@@ -22,6 +23,9 @@ internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing,
         }
     }
 
+    /// <summary>
+    /// Whether the plan starts, stops, promotes or demotes an instance. A start that is already running does not count.
+    /// </summary>
     private static bool HasPlannedChange(ResourceSteps steps) =>
         steps is { Start.IsPlanned: true, Instance.IsStarting: false } || steps.Promote is { IsPlanned: true }
         || steps.Stops.Any(stop => stop.IsPlanned) || steps.Demotes.Any(demote => demote.IsPlanned);

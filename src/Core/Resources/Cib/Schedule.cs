@@ -19,6 +19,7 @@ internal sealed record InstanceChange(
     PlacedResource Before, PlacedResource After, bool HasFailed, IReadOnlyList<PlannedAction> Steps);
 
 /// <summary>A primitive, or an instance of one in a clone, after the plan was carried out.</summary>
+/// <param name="Definition">The id of the configured primitive, without an instance number.</param>
 /// <param name="CloneId">The clone or bundle around it; null if it stands alone.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record PlacedResource(

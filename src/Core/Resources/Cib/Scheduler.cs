@@ -1,9 +1,9 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Computes a plan for a Pacemaker CIB (paper 4.4), as a pure function. It derives the state from the history of
-/// operations, has the planner place and order the resources, and adds the steps that Ocf's nodes and manager take by
-/// themselves.
+/// Computes a plan for a CIB, Pacemaker's document of configuration and status (paper 4.4), as a pure function. It
+/// derives the state from the history of operations, and has the planner place and order the resources. It then adds
+/// steps such as monitors, which Pacemaker plans but a running Ocf cluster performs without a plan.
 /// </summary>
 /// <remarks>
 /// This folder plans for a Pacemaker CIB with the placement and ordering code that clusters use. <c>Scheduler</c> is
@@ -107,6 +107,8 @@ public static class Scheduler
         {
             var isLeaving = node.IsShuttingDown && node.IsOnline && !node.IsRemote;
             if (!isLeaving) continue;
+
+            // An unclean node is fenced instead, unless the cluster is in maintenance mode.
             if (node.IsUnclean && !state.Options.Maintenance) continue;
             var shutdown = graph.Add("do_shutdown", instance: null, node, isRequired: true, "the node leaves");
             foreach (var steps in table.All)

@@ -15,10 +15,13 @@ internal static class ShutdownLocks
         foreach (var node in state.Nodes.Where(each => !each.IsUnclean))
         foreach (var record in node.Record?.Resources ?? [])
         {
+            // Only plain primitives are locked: no clone instances, fence devices, or connections to remote nodes.
             if (state.Find(record.Id) is not
                 { IsPrimitive: true, EnclosingClone: null, IsFenceDevice: false, RemoteNode: null } instance) continue;
-            // An active resource is locked when its only node shuts down. A stopped one stays locked if the node's
-            // record has the time of a lock, until the limit has passed. A limit of zero means forever.
+
+            // An active resource is locked when the only node that runs it shuts down. For a stopped resource,
+            // record.ShutdownLock is the time at which it was locked, or zero if it was not. That lock lasts until the
+            // limit has passed. A limit of zero means forever.
             var isLocked = instance.IsActive
                 ? node.IsShuttingDown && instance.RunningOn is [var home] && home == node
                 : record.ShutdownLock > 0 && (limit == 0 || state.Input.Now <= record.ShutdownLock + limit);

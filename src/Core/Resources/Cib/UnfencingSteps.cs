@@ -1,9 +1,9 @@
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Plans unfencing. Some devices fence a node from its storage and leave it powered on. Such a node is unfenced before
-/// anything is probed or started there, and again when the device changes. Resources that already run there are
-/// restarted.
+/// Plans unfencing, for <see cref="Scheduler"/>. Some devices fence a node from its storage and leave it powered on.
+/// Such a node is unfenced before anything is probed or started there, and again when the device changes. Resources
+/// that already run there are restarted.
 /// </summary>
 internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
 {
@@ -45,6 +45,7 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
         return instance.Meta["requires"] switch
         {
             "unfencing" => true,
+            // These values exempt an ordinary resource from unfencing, but not a fence device.
             "nothing" or "quorum" or "fencing" => instance.IsFenceDevice,
             // By default every resource needs unfencing, except the connection to a remote node.
             _ => instance.RemoteNode is null,

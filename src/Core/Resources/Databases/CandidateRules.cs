@@ -55,7 +55,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
 
     private LocalCopy Local => input.Local;
 
-    /// <summary>This node, and the members that may hold a copy.</summary>
+    /// <summary>The nodes that can take part in the election: this one, and the members that may hold a copy.</summary>
     private NodeSet Reachable => (input.Nodes & input.Members) + input.Self;
 
     /// <summary>
@@ -70,9 +70,9 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         var isOwnElection = Record.Attempt == input.Attempt;
         if (isOwnElection && !Record.IsElecting) return BecomePrimary();
 
-        // Give up if the reachable copies cannot elect this one, unless an operator has forced it.
+        // Give up if the copies on the members cannot elect this one, unless an operator has forced it.
         var cannotWin = Record.Forced != input.Self && (Record.IsForeign(Local) || !HaveEveryWrite(Reachable));
-        // An attempt holds up other actions on its instance, so it must end.
+        // The manager cannot run another action on this database instance during an attempt, so the attempt must end.
         var isOverdue = input.IsElectionStalled || input.Age >= input.PromotionTimeout - PromotionMargin;
         var isBlockedByProcedure = Record.Procedure is { HoldsElections: true };
         if (cannotWin || isOverdue || isBlockedByProcedure) return GiveUp(input);
@@ -107,6 +107,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         var awaitsProof = !HaveEveryWrite(withinReach) && (!isForced || mayGetProof);
         if (awaitsProof || AwaitsOptionalAnswer(input.Age, withinReach))
             return FreezeUnlessResuming() ?? new CopyStep.Wait();
+
+        // Only an operator can choose among several databases, or accept a timeline that the record has not assigned.
         if (!isForced && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
         if (Local.Data == CopyData.Whole) return CatchUp(withinReach, isForced);
 
@@ -193,8 +195,9 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// </summary>
     private CopyStep CatchUp(NodeSet answered, bool isForced)
     {
-        // The sources are the other copies of this database, furthest first. One on a timeline that the record has not
-        // assigned is left out, unless there is no record of this database, which the cluster is then adopting.
+        // The sources are the other copies of this database, furthest first. A copy on a timeline that the record has
+        // not assigned is left out. That test is skipped if the cluster is adopting a database of which it has no
+        // record yet.
         var isAdopted = Record.Primary is null || Record.IsForeign(Local);
         CopyReport[] others =
         [
@@ -204,6 +207,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
                 .OrderByDescending(each => each.Copy.Position.Rank),
         ];
         var isBehind = others is [var best, ..] && Local.Position.IsBehind(best.Copy.Position);
+
+        // A forced candidate that cannot follow a source wins with the WAL that it has.
         var skipsCatchUp = isForced && Local.Obstacle != FollowObstacle.None;
         if (!isBehind || skipsCatchUp)
             return FreezeUnlessResuming() ?? new CopyStep.Commit(BuildWinningRecord(others, isForced));
@@ -216,6 +221,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         // it only seems to be behind.
         if (Local.Upstream != source && StandbyRules.NextFreezeStep(Local) is { } freeze) return freeze;
         if (source is not { } node) return StandbyRules.NextFreezeStep(Local) ?? GiveUp(input);
+
+        // If the source cannot be followed, a forced candidate waits until the timeout in EvaluateAnswers drops it.
         if (Local.CannotFollow(node)) return Record.Forced == input.Self ? new CopyStep.Wait() : GiveUp(input);
         return UpstreamRules.ChooseFollowStep(input, _state, node) ?? new CopyStep.Wait(IsUrgent: true);
     }
@@ -260,7 +267,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         // No other copy is known to have them after a forced failover, or an asynchronous one (Near is not empty).
         if (isForced || Record.Near.Count > 0) return [];
 
-        // Otherwise the previous primary has every write or, if that was on this node, the previous holders have.
+        // Otherwise the previous primary has every write. If this node was the previous primary, the holders have them.
         if (Record.Primary is { } previous && previous.Node != input.Self) return new[] { previous };
         return Record.Holders;
     }

@@ -1,9 +1,12 @@
 namespace Ocf.Resources;
 
 /// <summary>
-/// What a keeper, the process that manages a node's database copy, observes in addition to <see cref="LocalCopy"/> and
-/// does not publish (paper 4.4.4).
+/// What a keeper observes about its copy in addition to <see cref="LocalCopy"/>, and does not publish (paper 4.4.4).
 /// </summary>
+/// <remarks>
+/// A standby's "upstream" is the server from which it gets WAL. The standby is "attached" while it may connect there.
+/// A position is "final" once the copy's WAL cannot grow. A "procedure" is an operator's restart, restore or upgrade.
+/// </remarks>
 internal sealed record CopyDetails
 {
     /// <summary>The timeline history up to the copy's position, if that position is final.</summary>
@@ -15,8 +18,8 @@ internal sealed record CopyDetails
     public ulong TornBytes { get; init; }
 
     /// <summary>
-    /// How long the server has made no progress with work that is due. A primary has WAL to flush. A standby has WAL
-    /// to replay, or is detached and has yet to end its WAL receiver.
+    /// How long the server has had work to do, and made no progress. On a primary, the work is WAL to flush. On a
+    /// standby, it is WAL to replay, or a WAL receiver that must end after a detach.
     /// </summary>
     public TimeSpan StallDuration { get; init; }
 
@@ -32,7 +35,7 @@ internal sealed record CopyDetails
     /// <summary>Whether the server may connect to its upstream, and so acknowledge commits.</summary>
     public bool IsAttached { get; init; }
 
-    /// <summary>Whether an earlier attachment has ended without a stream, and there has been none since.</summary>
+    /// <summary>Whether the standby was attached and detached without streaming, and has not streamed since.</summary>
     public bool HasFailedToStream { get; init; }
 
     /// <summary>How long an attached standby has neither streamed nor replayed.</summary>
@@ -51,10 +54,12 @@ internal sealed record CopyDetails
     /// </summary>
     public bool HasFetchFailed { get; init; }
 
-    /// <summary>Whether a copy from a backup has been made or attempted since this copy last streamed.</summary>
+    /// <summary>Whether a rebuild from a backup has been attempted since this copy last streamed.</summary>
     public bool HasTriedBackup { get; init; }
 
-    /// <summary>Null unless a procedure has begun to replace the data. It is stored with the data.</summary>
+    /// <summary>
+    /// The new data that a procedure is creating; null if there is none. This is stored on disk with the data.
+    /// </summary>
     public Replacement? Replacement { get; init; }
 
     /// <summary>The last check or work that this keeper has begun for a procedure.</summary>
@@ -67,9 +72,10 @@ internal sealed record CopyDetails
 /// <summary>
 /// The new data that a restore or an upgrade creates. It counts as partial until the database record names it.
 /// </summary>
-/// <param name="Procedure">See <see cref="DatabaseProcedure.Id"/>.</param>
-/// <param name="Id">See <see cref="CopyName"/>. Zero until the data is complete.</param>
-/// <param name="Timeline">The data's last timeline, which no other copy of that system has.</param>
+/// <param name="Procedure">The id of the procedure that creates the data.</param>
+/// <param name="Id">The random id of the new copy (see <see cref="CopyName"/>). Zero until the data is whole.</param>
+/// <param name="System">PostgreSQL's system identifier of the new data.</param>
+/// <param name="Timeline">The data's last timeline, which no other copy of the same database has.</param>
 internal sealed record Replacement(ulong Procedure, ulong Id = 0, ulong System = 0, int Timeline = 0)
 {
     /// <summary>The folder to which the previous data was moved.</summary>
@@ -79,8 +85,9 @@ internal sealed record Replacement(ulong Procedure, ulong Id = 0, ulong System =
     public RestoreResult? Result { get; init; }
 }
 
-/// <summary>What a keeper does in the background for a <see cref="DatabaseProcedure.Round"/>.</summary>
-/// <param name="Failure">Null while it runs, and empty if it has succeeded.</param>
+/// <summary>A check or job that a keeper runs in the background for one stage of a procedure.</summary>
+/// <param name="Round">Identifies the procedure and its stage. See <see cref="DatabaseProcedure.Round"/>.</param>
+/// <param name="Failure">Why the work has failed. Null while it runs, and empty if it has succeeded.</param>
 internal sealed record ProcedureWork(ulong Round, string? Failure);
 
 /// <summary>The WAL of an upstream, as its server describes it.</summary>

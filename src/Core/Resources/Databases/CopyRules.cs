@@ -29,13 +29,17 @@ internal static class CopyRules
     /// </summary>
     public static CopyReport? BuildReport(CopyInput input)
     {
-        if (input is not { State: { Record: var record } state, Local: var local } || IsRolledBack(input)) return null;
+        if (input is not { State: { } state } || IsRolledBack(input)) return null;
+        var record = state.Record;
+        var local = input.Local;
+
         // While part of the data is missing, keep reporting the last position. The part may come back in an older
         // state, and only a comparison with that position would reveal the rollback.
         if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var last })
             local = local with { System = last.System, Id = last.Id, Position = last.Position, Forks = last.Forks };
 
-        // The keeper is about to start such a server, which then replays WAL unless it resumes as the primary.
+        // The keeper is about to start a stopped server with whole data, so report it as starting. It will replay WAL,
+        // unless it was stopped cleanly as the primary and can resume that role.
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !record.IsForeign(local))
             local = local with { Server = ServerState.Starting, IsReplaying = !local.CanResume };
         if (local.Server == ServerState.Primary && input.Details.StallDuration > PrimaryRules.SlowFlushThreshold)
@@ -51,7 +55,7 @@ internal static class CopyRules
     {
         var local = input.Local;
         var isPrimary = input.Local.Server == ServerState.Primary;
-        // Attempt numbers the promotion that the manager has requested. It is zero if the manager wants a standby.
+        // Attempt is the number of the promotion that the manager has requested, or zero if it wants a standby.
         var shouldBePrimary = input.Attempt != 0;
         if (isPrimary && local.IsIncomplete) return new CopyStep.Resign(ResignReason.Incomplete);
         if (isPrimary && !shouldBePrimary) return new CopyStep.Stop();
@@ -70,7 +74,7 @@ internal static class CopyRules
             ? PrimaryRules.Decide(input, state)
             : ReplacementRules.Decide(input, state) ?? StandbyRules.Decide(input, state);
 
-        // A procedure gets its turn only when the copy has nothing else to do.
+        // An operator's procedure, such as a rolling restart, advances only when the copy has nothing else to do.
         return step is CopyStep.Wait ? ProcedureRules.Decide(input, state) ?? step : step;
     }
 
@@ -109,8 +113,8 @@ internal static class CopyRules
         if (input.State?.ReportOf(input.Self) is not { } last || last.Name != input.Name) return false;
 
         // IsBehind compares timelines first, which is not enough: a standby may have reported a timeline of which it
-        // had no WAL record yet. So the LSN must be lower too, even with the bytes of an unfinished last record
-        // (TornBytes), which the report may have included.
+        // had no WAL record yet. So the LSN must be lower too. TornBytes, the bytes of an unfinished last record, are
+        // added to the local LSN, because the reported LSN may have included them.
         var reported = last.Copy.Position;
         return end.IsBehind(reported) && end.Lsn + input.Details.TornBytes < reported.Lsn;
     }

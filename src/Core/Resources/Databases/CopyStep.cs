@@ -6,10 +6,11 @@ namespace Ocf.Resources;
 /// <param name="Nodes">The nodes that may hold a copy.</param>
 /// <param name="Members">The members of this node's view. Safety does not depend on them.</param>
 /// <param name="State">
-/// The database's replicated state, or null while unknown. It is never older than one that any keeper on this node has
-/// had.
+/// The database's replicated state, or null while unknown. It never goes back in time on this node, even if the keeper
+/// is restarted.
 /// </param>
 /// <param name="Local">The local copy, observed after the state was read and after the last step ended.</param>
+/// <param name="Details">Further observations of the local copy, which are not published.</param>
 /// <param name="Attempt">
 /// Identifies the promotion, and is zero for a standby. Each promotion gets a new number, which the primary keeps.
 /// </param>
@@ -48,11 +49,16 @@ internal enum ResignReason
     CannotFlush,
 }
 
-/// <summary>What a keeper does next. It then observes, and decides again.</summary>
+/// <summary>What a keeper does next. After each step, the keeper observes its copy and decides again.</summary>
+/// <remarks>
+/// A standby's "upstream" is the server from which it gets WAL. Following one takes the steps <see cref="Follow"/>,
+/// <see cref="Check"/> if needed, and <see cref="Attach"/>. The "record" is the replicated
+/// <see cref="DatabaseRecord"/>. A "procedure" is an operator's restart, restore or upgrade.
+/// </remarks>
 internal abstract record CopyStep
 {
     /// <summary>Does nothing for now.</summary>
-    /// <param name="IsUrgent">Clients may be waiting for what the server does next.</param>
+    /// <param name="IsUrgent">Whether clients may be waiting for the server, so that the wait should be short.</param>
     public sealed record Wait(bool IsUrgent = false) : CopyStep;
 
     /// <summary>Creates a database, and leaves its server down.</summary>
@@ -93,11 +99,15 @@ internal abstract record CopyStep
     public sealed record Detach : CopyStep;
 
     /// <summary>
-    /// Starts a background job that takes its data from the given node. The copy gets a new id before its data changes.
+    /// Starts a background job that undoes the WAL in which this copy has diverged from the given node's. The copy gets
+    /// a new id before its data changes.
     /// </summary>
     public sealed record Rewind(NodeId Node) : CopyStep;
 
-    /// <inheritdoc cref="Rewind"/>
+    /// <summary>
+    /// Starts a background job that replaces all data with the given node's. The copy gets a new id before its data
+    /// changes.
+    /// </summary>
     /// <param name="IsFromBackup">
     /// If true, the data comes from a backup, and that node supplies only its history and its newest WAL.
     /// </param>
@@ -121,7 +131,7 @@ internal abstract record CopyStep
     /// <summary>Deletes the replacement. The data that was set aside returns, with its id.</summary>
     public sealed record PutBack : CopyStep;
 
-    /// <summary>Replaces the record, if its entry still has the revision of the input.</summary>
+    /// <summary>Writes the record, unless its revision has changed since the keeper read it.</summary>
     public sealed record Commit(DatabaseRecord Record) : CopyStep;
 
     /// <summary>Makes the primary's server load a synchronous replication rule.</summary>
@@ -132,7 +142,10 @@ internal abstract record CopyStep
     /// </summary>
     public sealed record Promote(int Timeline, SyncRule Rule) : CopyStep;
 
-    /// <summary>Starts a copy that <see cref="LocalCopy.CanResume"/> as the primary, with that rule.</summary>
+    /// <summary>
+    /// Starts a cleanly stopped primary directly as the primary again, with the given rule. See
+    /// <see cref="LocalCopy.CanResume"/>.
+    /// </summary>
     public sealed record Resume(SyncRule Rule) : CopyStep;
 
     /// <summary>

@@ -32,7 +32,7 @@ internal enum DatabaseStage
     /// </summary>
     Switching,
 
-    /// <summary>An upgrade or its undo waits until the instances run with the target version's parameters.</summary>
+    /// <summary>An upgrade or its undo waits until the operator's command has configured the target version.</summary>
     Ready,
 
     /// <summary>No copy gets a promotion score, so the manager demotes the primary before a restore.</summary>
@@ -50,8 +50,8 @@ internal enum DatabaseStage
 }
 
 /// <summary>
-/// The parameters that locate a server's programs and files: its major version, and the paths of its programs, data,
-/// configuration and WAL. An empty path means not set.
+/// The "place" of a database server: the resource parameters that locate its programs and files. They are its major
+/// version, and the paths of its programs, data, configuration and WAL. An empty path means not set.
 /// </summary>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record ServerPlace(
@@ -76,13 +76,13 @@ internal sealed partial record ServerPlace(
 }
 
 /// <summary>
-/// The goal of a procedure. A command with the same goal as the running procedure follows that procedure instead of
+/// The goal of a procedure. A command with the same goal as the running procedure waits for that procedure instead of
 /// starting another.
 /// </summary>
 /// <param name="Time">
 /// For a restore: the target time in microseconds since 1970, <see cref="Latest"/> or <see cref="NoTime"/>.
 /// </param>
-/// <param name="Place">For an upgrade or its undo: where the database will run.</param>
+/// <param name="Place">For an upgrade or its undo: the version and paths with which the database will run.</param>
 /// <param name="Target">For a restore that does not stop at a time: where it stops.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record DatabaseGoal(
@@ -111,17 +111,19 @@ internal sealed partial record DatabaseGoal(
     /// <summary>Whether this restore returns to the data that the last restore has set aside.</summary>
     public bool UndoesRestore => Target is { Kind: RestoreTargetKind.SetAside };
 
-    /// <summary>Whether this is a restore that replays all the WAL of its history.</summary>
+    /// <summary>Whether this is a restore that replays all available WAL, instead of stopping at a target.</summary>
     public bool TakesAllWal => Time == Latest || UndoesRestore;
 
     public static DatabaseGoal RestoreTo(RestoreTarget target) => new(DatabaseTask.Restore, NoTime, Target: target);
 
     /// <summary>
-    /// Returns the resource parameters that the operator's command must set in a stage, or null if there are none. An
-    /// upgrade needs them in the stage <c>Ready</c>. An undo needs them in the later stages too, because it leaves
-    /// <c>Ready</c> as soon as one copy runs with them. That can happen before the command has set them, if the copy
-    /// never applied the upgrade's parameters.
+    /// Returns the resource parameters that the operator's command must set in a stage, or null if there are none.
     /// </summary>
+    /// <remarks>
+    /// An upgrade needs them only in the stage <c>Ready</c>. An undo needs them in the later stages too, because it
+    /// leaves <c>Ready</c> as soon as one copy runs the old version. If a copy never applied the upgrade's parameters,
+    /// that can happen before the command has set the old ones again.
+    /// </remarks>
     public ServerPlace? GetRequiredParameters(DatabaseStage stage)
     {
         var isLateUndoStage = Task == DatabaseTask.Undo && stage is DatabaseStage.Following or DatabaseStage.Done;
@@ -144,15 +146,15 @@ internal sealed partial record DatabaseGoal(
 /// <param name="Timeline">
 /// For a restore: the timeline that a keeper of release 0.4.0 replays. See <see cref="KnownWal"/>.
 /// </param>
-/// <param name="From">For an upgrade: where the database ran before.</param>
+/// <param name="From">For an upgrade: the version and paths with which the database ran before.</param>
 /// <param name="Began">Microseconds since 1970, by the clock of the operator's machine.</param>
 /// <param name="Failure">
 /// Why the procedure has failed. A failed upgrade stays in its stage, because it cannot roll back by itself.
 /// </param>
 /// <param name="FormerEnd">For a restore: the position of the furthest copy after the primary had stopped.</param>
 /// <param name="Watch">
-/// For a restore: whether the command that requested it may have missed its outcome. This decides whether a repeated
-/// command follows that restore or starts another.
+/// For a restore: whether the command that requested it may have missed its outcome. If so, a repeated command waits
+/// for this restore instead of starting another.
 /// </param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record DatabaseProcedure(
@@ -174,20 +176,23 @@ internal sealed partial record DatabaseProcedure(
     /// <summary>Whether the procedure blocks elections, so that no copy may be promoted.</summary>
     public bool HoldsElections => Stage is DatabaseStage.Stopping or DatabaseStage.Working;
 
-    /// <summary>Identifies this stage of this procedure. A keeper notes it with the work that it does for it.</summary>
+    /// <summary>
+    /// A number that identifies the current stage of this procedure; the sum has no other meaning. A keeper stores it
+    /// with its background work, to recognize work that belongs to an earlier stage or procedure.
+    /// </summary>
     public ulong Round => Id + (ulong)Stage;
 
     /// <summary>
-    /// Whether a copy runs the version that the goal names, if any. Any other copy must be left as it is.
+    /// Whether the procedure may act on a copy. If the goal names a version, only copies of that version qualify.
     /// </summary>
     public bool AppliesTo(LocalCopy copy) => Goal.Place is not { } place || place.Version == copy.Version;
 }
 
 /// <summary>
-/// The database record from before an upgrade, saved for an undo. It is still true of the old data, which nothing has
-/// written since. The holders are the standbys that together have every acknowledged write.
+/// The database record from before an upgrade, saved for an undo. It still describes the old data, because that data
+/// has not been written since. The holders are the standbys that together have every acknowledged write.
 /// </summary>
-/// <param name="Successor">Where the upgraded database ran when an operator last began to undo the upgrade.</param>
+/// <param name="Successor">The upgraded database's version and paths when an operator last began an undo.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record FormerDatabase(
     ServerPlace Place, [Fixed64] ulong System, int Timeline, CopyName Primary,

@@ -40,24 +40,26 @@ internal sealed partial record SyncRule(bool IsAlone, [Max(SyncRule.MaxAwaited)]
 /// <param name="Generation">The cluster generation in which the record was written. It is void in any other.</param>
 /// <param name="System">PostgreSQL's system identifier.</param>
 /// <param name="Timeline">The highest timeline assigned so far. None is assigned twice.</param>
-/// <param name="Primary">The copy that was elected last. It has every acknowledged write. Absent at first.</param>
+/// <param name="Primary">The copy that was elected last, which has every acknowledged write. Null at first.</param>
 /// <param name="Rule">The synchronous replication rule that the primary must apply. It applies no other.</param>
 /// <param name="Holders">
-/// The standbys that together have every acknowledged write. If there are any, each such write is on at least one of
-/// them, and the primary acknowledges none without them.
+/// The standbys that together have every acknowledged write. Unless the list is empty, the primary acknowledges a write
+/// only once at least one of these standbys has it.
 /// </param>
 /// <param name="Near">The asynchronous standbys that were within <c>max_lag</c> when the primary last checked.</param>
-/// <param name="Attempt">The promotion that has opened the last election.</param>
+/// <param name="Attempt">The id of the promotion attempt that opened the last election.</param>
 /// <param name="Term">Counts the elections.</param>
 /// <param name="Forced">The node that an operator lets win the next election, even if writes may be lost.</param>
 /// <param name="ResumedAt">The LSN at which a primary last continued its timeline after a clean stop.</param>
+/// <param name="Procedure">The most recent restart, restore or upgrade that an operator has requested.</param>
 /// <param name="Former">
-/// The record from before the last upgrade. It is kept until that upgrade is undone or the next is ready.
+/// The record from before the last upgrade. It is kept until that upgrade is undone, or another has passed its checks.
 /// </param>
 /// <param name="Left">The timelines that restores have abandoned.</param>
+/// <param name="Restored">The last restore that has replaced the data.</param>
 /// <param name="NewSystem">
-/// The system identifier of a database that the cluster has created, upgraded to or returned to, until its primary has
-/// checked that the archive has no other database.
+/// Suspends WAL archiving while it equals <paramref name="System"/>. It is set when the cluster creates or upgrades a
+/// database, or undoes an upgrade. The primary clears it after checking that the archive holds no other database.
 /// </param>
 [Wire, Since(FeatureLevel.Databases)]
 internal sealed partial record DatabaseRecord(
@@ -75,8 +77,8 @@ internal sealed partial record DatabaseRecord(
         Generation: 0, System: 0, Timeline: 0, Primary: null, SyncRule.Never, Holders: [], Near: []);
 
     /// <summary>
-    /// Identifies the last election. It combines attempt and term, because terms repeat after a restore and one attempt
-    /// may open two elections.
+    /// A number that identifies the last election, and is only compared for equality. Neither part suffices alone:
+    /// terms repeat after a restore, and one attempt may open two elections.
     /// </summary>
     public ulong Election => Attempt ^ Term;
 

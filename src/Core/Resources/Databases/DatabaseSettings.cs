@@ -28,7 +28,8 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     public const int DeclinedExitCode = 75;
 
     public const string ModeKey = "replication", MaxLagKey = "max_lag", NodesKey = "nodes";
-    // The value of 'pgbackrest' is a pgBackRest stanza, which provides both a WAL archive and base backups.
+    // The parameter 'pgbackrest' names a pgBackRest stanza, which provides both a WAL archive and base backups. Without
+    // it, 'restore_command' fetches WAL and 'restore_backup_command' fetches a base backup.
     public const string NeverSyncKey = "never_sync", StanzaKey = "pgbackrest";
     public const string RestoreKey = "restore_command", BackupKey = "restore_backup_command";
 
@@ -99,7 +100,7 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     public static ulong? ParseSize(string text)
     {
         var digits = text.TakeWhile(char.IsAsciiDigit).Count();
-        // The unit as a power of two; null if it is unknown.
+        // The unit is 2 to the power of this number, which is null for an unknown unit.
         int? shift = text[digits..].Trim() switch { "" or "B" => 0, "kB" => 10, "MB" => 20, "GB" => 30, _ => null };
         var isNumber = ulong.TryParse(text.AsSpan(0, digits), CultureInfo.InvariantCulture, out var number);
         if (!isNumber || shift is null) return null;

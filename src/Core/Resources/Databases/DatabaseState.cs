@@ -33,7 +33,7 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     }
 
     /// <summary>Returns the state after a change of one entry: the record or a copy's report.</summary>
-    /// <param name="value">Null if the entry was deleted.</param>
+    /// <param name="value">The entry's encoded content, or null if the entry was deleted.</param>
     public DatabaseState With(string key, string? value, ulong revision)
     {
         // The entry's name is the last segment of its key.
@@ -98,10 +98,13 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
         if (ServingPrimary is not { Copy: var primary } || ReportOf(node) is not { } standby || !HasCopy(standby.Name))
             return null;
 
-        // Prefer the position that the primary reports for the stream; null if there is no stream. That is the replayed
-        // position, or the flushed one if the former is zero, which means unknown.
-        var standbyLsn = primary.Streams.Where(each => each.Copy == standby.Name)
+        // Prefer the position that the primary reports for the standby's stream. Replayed is zero if it is unknown.
+        // Without a stream, Max returns null, and the standby's own report is used.
+        var streamLsn = primary.Streams.Where(each => each.Copy == standby.Name)
             .Max(each => (ulong?)(each.Replayed == 0 ? each.Flushed : each.Replayed));
-        return primary.Position.Lsn - Math.Min(primary.Position.Lsn, standbyLsn ?? standby.Copy.Position.Lsn);
+        var standbyLsn = streamLsn ?? standby.Copy.Position.Lsn;
+
+        // The primary's report may be older than the standby's. The lag is then zero.
+        return primary.Position.Lsn - Math.Min(primary.Position.Lsn, standbyLsn);
     }
 }

@@ -6,6 +6,10 @@ namespace Ocf.Resources;
 /// Detects that a candidate's election has stalled (paper 4.4.5). It measures progress instead of age, because an
 /// election takes several cluster commits in a row, and slow disks can stretch each to many seconds.
 /// </summary>
+/// <remarks>
+/// An "attempt" is one promotion of this node's copy. It has a number, which is zero while no promotion runs, and an
+/// <c>Age</c>. It opens its election by committing its number to the database record: the "opening commit".
+/// </remarks>
 internal sealed class ElectionStallDetector
 {
     /// <summary>
@@ -18,14 +22,14 @@ internal sealed class ElectionStallDetector
 
     private Milestone _lastMilestone;
 
-    // The age of the attempt when the last milestone was reached.
+    // The age of the attempt when it last made progress.
     private TimeSpan _reachedAt;
 
     // How long the last opening commit took.
     private TimeSpan _commitTime;
 
-    // This node's latest attempt and the one before it, while their opening commits have not been seen, with the time
-    // that each has waited for its commit. An attempt of zero means none.
+    // This node's latest attempt and the one before it, each with the time that it has waited for its opening commit.
+    // A field is reset to attempt zero once that commit has been seen.
     private (ulong Attempt, TimeSpan Waited) _currentAttempt, _previousAttempt;
 
     /// <summary>
@@ -34,7 +38,8 @@ internal sealed class ElectionStallDetector
     public CopyInput Observe(CopyInput input)
     {
         var milestone = GetMilestone(input);
-        if (milestone.Attempt != _lastMilestone.Attempt && milestone.Attempt != 0)
+        var isNewAttempt = milestone.Attempt != _lastMilestone.Attempt && milestone.Attempt != 0;
+        if (isNewAttempt)
         {
             if (_currentAttempt.Attempt != 0) _previousAttempt = _currentAttempt;
             _currentAttempt = (milestone.Attempt, input.Age);
@@ -44,8 +49,8 @@ internal sealed class ElectionStallDetector
         _lastMilestone = milestone;
         MeasureCommit(input);
         var timeWithoutProgress = input.Age - _reachedAt;
-        return input with { IsElectionStalled =
-            timeWithoutProgress >= Timeout && timeWithoutProgress >= CommitsPerStep * _commitTime };
+        var isStalled = timeWithoutProgress >= Timeout && timeWithoutProgress >= CommitsPerStep * _commitTime;
+        return input with { IsElectionStalled = isStalled };
     }
 
     private static Milestone GetMilestone(CopyInput input)
@@ -66,16 +71,20 @@ internal sealed class ElectionStallDetector
         if (input.Attempt == 0 || input.State is not { Record.Attempt: var committedAttempt }) return;
         if (_currentAttempt.Attempt == input.Attempt) _currentAttempt.Waited = input.Age;
         if (committedAttempt == 0) return;
+
+        // The previous attempt's commit has arrived late. It took that attempt's wait, plus the age of this attempt.
         if (committedAttempt == _previousAttempt.Attempt)
         {
             _commitTime = _previousAttempt.Waited + input.Age;
             _previousAttempt = default;
         }
 
-        if (committedAttempt != _currentAttempt.Attempt) return;
-        _commitTime = _currentAttempt.Waited;
-        _previousAttempt = default;
-        _currentAttempt = default;
+        if (committedAttempt == _currentAttempt.Attempt)
+        {
+            _commitTime = _currentAttempt.Waited;
+            _previousAttempt = default;
+            _currentAttempt = default;
+        }
     }
 
     /// <summary>A candidate makes progress when its commit lands, a copy answers, or WAL arrives.</summary>

@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The history that a restore replays, and how far the cluster knows it to reach (paper 4.4.5). A restore that runs out
-/// of WAL before that position would lose commits, so it fails.
+/// The WAL history that a database restore replays, and the furthest position that the cluster knows that history to
+/// reach (paper 4.4.5). A restore that runs out of WAL before that position would lose commits, so it fails.
 /// </summary>
 /// <param name="System">PostgreSQL's system identifier of the database.</param>
 /// <param name="End">
@@ -15,8 +15,9 @@ namespace Ocf.Resources;
 internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = null, bool IsAbandoned = false)
 {
     /// <summary>
-    /// Returns the history that a restore replays: the one from before the last restore if that is being undone, an
-    /// abandoned timeline if it was current at the target time, and otherwise the present one.
+    /// Returns the history that a restore replays. The undo of a restore replays the history from before that restore.
+    /// A restore to a time at which a now abandoned timeline was current replays that timeline. Any other restore
+    /// replays the current history.
     /// </summary>
     public static KnownWal ForRestore(DatabaseState state, DatabaseProcedure procedure, NodeSet nodes)
     {
@@ -43,8 +44,8 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
     }
 
     /// <summary>
-    /// Returns the absent nodes whose copies may have acknowledged commits that the present ones lack. Their last
-    /// reports do not show how many, so no restore can claim to reach the latest state.
+    /// Returns the absent nodes whose copies may have acknowledged commits that the present copies lack. An absent
+    /// node's last report may be outdated, so while any is returned, no restore can claim to reach the latest state.
     /// </summary>
     public static NodeSet FindAbsentCopiesPossiblyAhead(DatabaseState state, NodeSet nodes, NodeSet present)
     {
@@ -52,8 +53,9 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
         var presentHaveEveryCommit = Succession.FindMissingNodes(state, nodes, present).IsEmpty;
         if (presentHaveEveryCommit) return NodeSet.Empty;
 
-        // Return every absent copy, and not only those that the record names as having all commits. If those are
-        // destroyed, any other may have the most (scenario a-restore-to-latest-waits-for-a-former-primary).
+        // Return every absent copy, and not only the ones that the record names as having all commits. If the named
+        // copies are destroyed, any other copy may be the furthest (scenario
+        // `a-restore-to-latest-waits-for-a-former-primary`).
         return (nodes - present).Where(node => state.ReportOf(node) is { } report && state.HasCopy(report.Name));
     }
 

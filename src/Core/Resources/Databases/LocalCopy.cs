@@ -80,8 +80,8 @@ internal enum DiskRoom
 internal readonly partial record struct WalPosition(int Timeline, ulong Lsn)
 {
     /// <summary>
-    /// The sort key. A later timeline always ranks higher, because it began with all acknowledged writes, however long
-    /// an earlier one has grown.
+    /// The sort key. A later timeline always ranks higher, even if an earlier timeline has grown to a higher LSN,
+    /// because the later one began with all acknowledged writes.
     /// </summary>
     public (int, ulong) Rank => (Timeline, Lsn);
 
@@ -100,35 +100,42 @@ internal readonly partial record struct WalStream(CopyName Copy, ulong Flushed, 
 /// <param name="Id">See <see cref="CopyName"/>.</param>
 /// <param name="NewestTimeline">The highest timeline for which the copy has a history file.</param>
 /// <param name="IsFinal">
-/// Its WAL cannot grow, because the server is down, or is a standby that is not attached and has no WAL receiver. The
-/// position is then the end of the WAL on its disk, replayed or not. Otherwise it may be too low.
+/// Whether the copy's WAL cannot grow: the server is down, or is a standby that may not connect to an upstream and has
+/// no WAL receiver. <c>Position</c> is then the end of the WAL on disk, replayed or not. Otherwise it may be too low.
 /// </param>
-/// <param name="Upstream">The node that it is set to follow, or from which its job reads.</param>
+/// <param name="Upstream">The node that the copy is set to follow, or from which its job reads.</param>
 /// <param name="Obstacle">Why the copy could not follow its last upstream. It is kept after a detach.</param>
-/// <param name="Fault">What has gone wrong last, for an operator.</param>
+/// <param name="Percent">The progress of the background job.</param>
+/// <param name="Fault">A description of the last error, for an operator.</param>
 /// <param name="Rule">On a primary: the synchronous replication rule that was applied last.</param>
 /// <param name="Barrier">
 /// A position that the primary reached after <c>Rule</c> took effect, so every write acknowledged under an earlier rule
 /// lies before it. Null until it is known.
 /// </param>
 /// <param name="IsReplaying">A promotion would have to wait for WAL that the standby has, and has not replayed.</param>
-/// <param name="IsUnreachable">Its server listens on none of its node's addresses.</param>
+/// <param name="IsUnreachable">Whether the server listens on none of its node's addresses.</param>
 /// <param name="IsIncomplete">
-/// A part of its data is out of reach, such as a tablespace. The data counts as partial, and is left alone: a new copy
-/// would fill the folder on which the missing disk is to be mounted.
+/// Whether a part of the data, such as a tablespace, is out of reach. The data counts as partial, but is not copied
+/// again, because the new files would fill the folder on which the missing disk is to be mounted.
 /// </param>
 /// <param name="Forks">The timeline switches that lead to the copy's position.</param>
 /// <param name="CannotFlush">On a primary: its disk accepts no WAL, so commits wait.</param>
-/// <param name="IgnoresReload">Its settings do not load, so as a new primary it would acknowledge nothing.</param>
-/// <param name="Version">The major version of its programs; zero if its keeper knows no procedures.</param>
-/// <param name="StartedIn">The <see cref="DatabaseProcedure.Round"/> in which its server was started.</param>
+/// <param name="IgnoresReload">
+/// Whether the server fails to load its settings. As a new primary, it would then acknowledge no commit.
+/// </param>
+/// <param name="Version">
+/// The major version of PostgreSQL; zero if the keeper is of a release without restarts, restores and upgrades.
+/// </param>
+/// <param name="StartedIn">
+/// The stage of a procedure during which the server was started, as a <see cref="DatabaseProcedure.Round"/>.
+/// </param>
 /// <param name="CanResume">
 /// True if the copy should restart directly as the primary: it was stopped cleanly as one, and a start as a standby
 /// would empty its unlogged tables or prevent a lowered server limit from taking effect.
 /// </param>
-/// <param name="Level">The newest protocol level of its keeper; zero before that field existed.</param>
-/// <param name="Origin">Where its data came from, until it has run under the cluster.</param>
-/// <param name="Room">The state of the fullest disk that has a part of its data.</param>
+/// <param name="Level">The newest protocol level of the keeper; zero if its release lacks this field.</param>
+/// <param name="Origin">Where the data came from. It is reported only until the copy has run under the cluster.</param>
+/// <param name="Room">The free space on the fullest disk that holds a part of the data.</param>
 [Wire]
 internal sealed partial record LocalCopy(
     [Max(NodeSet.Capacity)] IReadOnlyList<WalStream> Streams, CopyData Data = CopyData.None,
@@ -181,8 +188,8 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
         timeSincePublished >= ProgressInterval ? this != published : WithoutProgress() != published?.WithoutProgress();
 
     /// <summary>
-    /// Returns the part of this report that stays true after the instance has stopped. For a copy with data, it does
-    /// not count as an answer in an election.
+    /// Returns the part of this report that stays true after the instance has stopped. <c>IsFinal</c> is dropped, so an
+    /// election cannot rely on the position of a stopped copy.
     /// </summary>
     public CopyReport AfterStop() => this with
     {
@@ -193,6 +200,7 @@ internal sealed partial record CopyReport(NodeId Node, [Fixed64] ulong Election,
 
     public string ToText() => DatabaseKeys.Encode(this);
 
+    /// <summary>Returns this report with its continuously changing positions and percentage set to zero.</summary>
     private CopyReport WithoutProgress() => this with
     {
         Copy = Copy with

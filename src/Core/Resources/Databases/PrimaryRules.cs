@@ -27,8 +27,8 @@ internal static class PrimaryRules
         var isSuperseded = record.IsElecting || record.Attempt != input.Attempt;
         if (isSuperseded) return new CopyStep.Resign(ResignReason.Replaced);
 
-        // Keep the rule while the disk hangs. The hang may also break the streams, and a standby that was dropped from
-        // the rule for that could no longer replace this primary.
+        // Keep the rule while the disk hangs, because the hang may also break the streams. If a standby were dropped
+        // from the rule for its broken stream, it could no longer replace this primary.
         if (input.Details.StallDuration > SlowFlushThreshold)
         {
             var mustResign = input.Details.StallDuration > FlushTimeout && CanOthersTakeOver(input, state);
@@ -38,18 +38,20 @@ internal static class PrimaryRules
 
         WalStream[] streams =
             [.. local.Streams.Where(each => IsUsable(each.Copy)).OrderBy(each => each.Copy.Node.Index)];
-        // A standby is unreachable if clients cannot connect to it. It becomes synchronous only if there is no other,
-        // because if it alone had a write, a failover would have to promote it.
-        var hasReachable = streams.Any(
-            each => (input.Members - input.NeverSyncNodes).Contains(each.Copy.Node) && IsReachable(each.Copy));
-        var rule = ChooseRule(
-            input, [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)],
-            [.. record.Rule.Awaited.Where(MayBeSynchronous)]);
+
+        // A standby to which clients cannot connect becomes synchronous only if there is no other. If such a standby
+        // alone had a write, a failover would have to promote it.
+        var eligibleNodes = input.Members - input.NeverSyncNodes;
+        var hasReachable = streams.Any(each => eligibleNodes.Contains(each.Copy.Node) && IsReachable(each.Copy));
+        CopyName[] streaming = [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)];
+        CopyName[] alreadySynchronous = [.. record.Rule.Awaited.Where(MayBeSynchronous)];
+        var rule = ChooseRule(input, streaming, alreadySynchronous);
+
         // Every write acknowledged under an earlier rule lies before the barrier, so a standby past it has them all.
         var hasCaughtUp = rule == record.Rule
             && streams.Any(each => rule.Awaited.Contains(each.Copy) && each.Flushed >= local.Barrier);
 
-        // In asynchronous mode, only the standbys within the allowed lag may replace this primary.
+        // In asynchronous mode, only the standbys within the allowed lag may replace this primary. Near lists them.
         var minLsnWithinLag = local.Position.Lsn - Math.Min(local.Position.Lsn, input.Settings.MaxLagBytes);
         var withinLag = streams.Where(each => each.Flushed >= minLsnWithinLag).Select(each => each.Copy).Distinct();
         var next = record with

@@ -7,12 +7,16 @@ namespace Ocf.Resources;
 /// 4.4.4). A keeper consults these rules when its copy needs nothing else.
 /// </summary>
 /// <remarks>
-/// A keeper is the process that manages a node's copy. Every procedure begins with <c>Checking</c>, in which each node
-/// runs a check. A restart goes on with <c>Standbys</c>, in which the standbys restart one by one, and
-/// <c>Switching</c>, in which the primary is demoted and an election is held. In the last stage, <c>Following</c>, the
-/// procedure waits until the standbys stream again. A procedure's <c>Round</c> identifies its current stage, and a
-/// copy's <c>StartedIn</c> is the round in which its server was started. A "limit" is a setting such as
-/// <c>max_connections</c>, which a standby can lower only after its primary has.
+/// <para>
+/// Every procedure begins with the stage <c>Checking</c>, in which each node runs a check. A restart goes on with
+/// <c>Standbys</c>, in which the standbys restart one by one, and <c>Switching</c>, in which the primary is demoted and
+/// an election is held. In the last stage, <c>Following</c>, the procedure waits until the standbys stream again.
+/// </para>
+/// <para>
+/// A procedure's <c>Round</c> identifies its current stage, and a copy's <c>StartedIn</c> is the round in which its
+/// server was started. A "limit" is a setting such as <c>max_connections</c>, which a standby can lower only after its
+/// primary has.
+/// </para>
 /// </remarks>
 internal static class ProcedureRules
 {
@@ -21,9 +25,11 @@ internal static class ProcedureRules
     {
         if (published.Record.Procedure is not { IsOpen: true } procedure) return null;
         if (procedure.Stage == DatabaseStage.Checking) return DecideCheckStep(input, published.Record, procedure);
+
+        // Replace this copy's published report with the latest observation.
         var state = published.With(new CopyReport(input.Self, published.Record.Election, input.Local));
-        if (procedure.Stage is not (DatabaseStage.Standbys or DatabaseStage.Following) || state.ServingPrimary is null)
-            return null;
+        var isWaitingForStandbys = procedure.Stage is DatabaseStage.Standbys or DatabaseStage.Following;
+        if (!isWaitingForStandbys || state.ServingPrimary is null) return null;
 
         // A standby restarts by stopping its server. The primary advances the stage once all standbys are ready.
         if (input.Local.Server != ServerState.Primary)
@@ -49,8 +55,9 @@ internal static class ProcedureRules
         };
 
     /// <summary>
-    /// Returns the standbys that a procedure waits for. One that does not come back from its restart blocks the others,
-    /// because a setting that keeps it down would keep them down too. The last stage waits only for members.
+    /// Returns the standbys that a procedure waits for. In the stage <c>Standbys</c>, they include nodes outside the
+    /// view: if a new setting keeps one standby down, the others must not restart with it. The stage <c>Following</c>
+    /// waits only for members.
     /// </summary>
     private static NodeSet GetAwaitedStandbys(
         DatabaseState state, DatabaseProcedure procedure, NodeSet nodes, NodeSet members)
@@ -114,9 +121,11 @@ internal static class ProcedureRules
         if (input.Details.Work is not { } work || work.Round != procedure.Round) return new CopyStep.Examine(procedure);
         // The failure is null while the check runs, and empty if it has passed.
         if (work.Failure is not { } failure) return null;
-        return new CopyStep.Commit(failure != ""
+        var hasFailed = failure != "";
+        var nextRecord = hasFailed
             ? record with { Procedure = procedure with { Stage = DatabaseStage.Failed, Failure = failure } }
-            : AdvanceIfAllChecked(record, procedure with { Unchecked = procedure.Unchecked - input.Self }));
+            : AdvanceIfAllChecked(record, procedure with { Unchecked = procedure.Unchecked - input.Self });
+        return new CopyStep.Commit(nextRecord);
     }
 
     /// <summary>

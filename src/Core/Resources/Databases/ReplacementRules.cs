@@ -34,7 +34,7 @@ internal static class ReplacementRules
         var local = input.Local;
         var record = state.Record;
         var replacement = input.Details.Replacement;
-        // The procedure, if this node is the one that must create its new data now.
+        // The procedure if it is in its working stage, has not failed, and has chosen this node; otherwise null.
         var ownProcedure = record.Procedure is { Stage: DatabaseStage.Working, Failure: "" } working
             && working.Node == input.Self && working.AppliesTo(local)
                 ? working
@@ -63,8 +63,8 @@ internal static class ReplacementRules
     private static CopyStep? BeginProcedure(CopyInput input, DatabaseState state, DatabaseProcedure procedure)
     {
         var record = state.Record;
-        // Wait until the manager has stopped a primary on another member. If it were still serving, it would take the
-        // commit below for a new election, and resign as a failure.
+        // Wait until the manager has stopped a primary on another member. A primary that was still serving would
+        // mistake the commit below for a new election, and resign, which counts as a failure.
         var isServing = state.ServingPrimary is { Node: var serving } && serving != input.Self
             && input.Members.Contains(serving);
         return (procedure.Stage, procedure.Goal.Task) switch
@@ -94,7 +94,7 @@ internal static class ReplacementRules
                 return EnterWorkingStage(procedure with { FormerEnd = end });
 
             // A restore to the latest state must reach every commit. Unless this copy was the primary, it therefore
-            // waits for the final positions of the other copies.
+            // waits for the final positions of the other copies, whose nodes it stores in Unchecked.
             var present = (procedure.Nodes & input.Members).Where(state.IsServerRunning) + input.Self;
             if (!KnownWal.FindAbsentCopiesPossiblyAhead(current, input.Nodes, present).IsEmpty)
                 return CommitFailure(record, procedure, AbsentCopyMessage);
@@ -115,14 +115,16 @@ internal static class ReplacementRules
     {
         if (input.Details.Replacement is { Id: not 0 } replacement)
             return CommitOrFailReplacement(input, state, procedure, replacement);
-        return input.Details.Work is { Failure: { Length: > 0 } failure } work && work.Round == procedure.Round
-            ? CommitFailure(state.Record, procedure, failure)
-            : new CopyStep.Replace(procedure);
+
+        // Failure is null while the job runs, and empty if it has succeeded.
+        if (input.Details.Work is { Failure: { Length: > 0 } failure } work && work.Round == procedure.Round)
+            return CommitFailure(state.Record, procedure, failure);
+        return new CopyStep.Replace(procedure);
     }
 
     /// <summary>
-    /// Commits the new data, or fails if a restore ended before it should have. Reports lag, so the cluster knows how
-    /// much WAL the other copies have only now that they are frozen.
+    /// Commits the new data, or fails if a restore ran out of WAL too early. That can be checked only now, because the
+    /// other copies' reports lag behind their WAL until those copies are frozen.
     /// </summary>
     private static CopyStep CommitOrFailReplacement(
         CopyInput input, DatabaseState state, DatabaseProcedure procedure, Replacement replacement)
@@ -159,8 +161,9 @@ internal static class ReplacementRules
         var record = state.Record;
         var next = WithNewPrimary(
             record, replacement.System, replacement.Timeline, new(input.Self, replacement.Id), holders: []);
-        // Only an upgrade has From, the place where the database ran before. It saves the old record in Former for an
-        // undo, forgets earlier restores, and suspends archiving (NewSystem) until the archive has been checked.
+
+        // This is an upgrade if it has From, the previous version and paths. An upgrade saves the old record in Former
+        // for an undo, and forgets earlier restores. NewSystem suspends archiving until the archive has been checked.
         if (procedure.From is { } place && record.Primary is { } primary)
             return next with
             {
@@ -168,10 +171,10 @@ internal static class ReplacementRules
                 Left = null, Restored = null, NewSystem = replacement.System,
             };
 
-        // A restore adds the timeline that it abandons to Left, and describes itself in Restored. The list in Left is
-        // dropped if the restored data is of another database.
+        // This is a restore. It adds the timeline that it abandons to the list Left, and describes itself in Restored.
+        // Left is cleared if the restored data is of another database.
         var end = KnownWal.FromFurthestCopy(state, procedure.FormerEnd, input.Nodes).End;
-        // If no copy had data, the history that ends here is the one that the restore has found in the archive.
+        // The timeline is zero if no copy had data. The abandoned timeline is then the one found in the archive.
         var timeline = end.Timeline != 0 ? end.Timeline : replacement.Result?.Timeline ?? record.Timeline;
         var abandonedTimelines =
             (record.Left?.All ?? []).Append(new LeftTimeline(timeline, input.WallClockMicroseconds, end.Lsn));

@@ -14,7 +14,7 @@ internal enum RestoreTargetKind
     /// <summary>The restore ends at the last restore point with a name.</summary>
     RestorePoint,
 
-    /// <summary>The restore returns to the data that the last restore has set aside.</summary>
+    /// <summary>Undoes the last restore: returns to the old data, which that restore moved to another folder.</summary>
     SetAside,
 }
 
@@ -25,22 +25,22 @@ internal enum RestoreTargetKind
 internal sealed partial record RestoreTarget(
     RestoreTargetKind Kind, ulong Number = 0, [Max(RestoreTarget.MaxNameBytes)] string Name = "")
 {
-    /// <summary>PostgreSQL's limit.</summary>
+    /// <summary>PostgreSQL's limit for the name of a restore point.</summary>
     public const int MaxNameBytes = 63;
 
     public static RestoreTarget SetAside { get; } = new(RestoreTargetKind.SetAside);
 }
 
 /// <summary>
-/// Whether the command that requested a restore may have missed its outcome. This decides whether a repeated command
-/// follows that restore or starts another.
+/// Whether the operator's command that requested a restore may have missed its outcome. If so, repeating the command
+/// waits for that restore and reports on it, instead of starting another.
 /// </summary>
 internal enum CommandWatch
 {
     /// <summary>A command has reported the outcome, so the same command now orders another restore.</summary>
     None,
 
-    /// <summary>The command had <c>--no-wait</c>.</summary>
+    /// <summary>The command had <c>--no-wait</c>, so it returned before the outcome was known.</summary>
     Detached,
 
     /// <summary>The command waits for the outcome, or was interrupted.</summary>
@@ -48,9 +48,11 @@ internal enum CommandWatch
 }
 
 /// <summary>Where the replay of a restore has ended.</summary>
-/// <param name="End">The end of the last record that was replayed.</param>
+/// <param name="End">The end of the last WAL record that was replayed.</param>
 /// <param name="Timeline">The last timeline of the history that the restore followed.</param>
-/// <param name="LastCommit">Microseconds since 1970; zero if nothing was committed after the backup.</param>
+/// <param name="LastCommit">
+/// The time of the last replayed commit, in microseconds since 1970; zero if nothing was committed after the backup.
+/// </param>
 /// <param name="EndOfWal">
 /// Where the WAL ran out, if the restore stopped for that reason. Absent if it found its target in the WAL.
 /// </param>
@@ -59,12 +61,12 @@ internal sealed partial record RestoreResult(
     WalPosition End, int Timeline, long LastCommit = 0, WalPosition? EndOfWal = null);
 
 /// <summary>
-/// The last restore that has replaced the data. Later procedures leave it in the record, so that a repeated command can
-/// follow it, and another command can undo it.
+/// The last restore that has replaced the data. It stays in the database record during later procedures, so that a
+/// repeated command can report on it, and another command can undo it.
 /// </summary>
 /// <param name="Procedure">The restore's state at the moment when its data was committed.</param>
 /// <param name="FormerSystem">The system identifier of the data that it has replaced.</param>
-/// <param name="Aside">The folder on the procedure's node that has the replaced data.</param>
+/// <param name="Aside">The folder to which the replaced data was moved, on the node that ran the restore.</param>
 [Wire, Since(FeatureLevel.VerifiedRestores)]
 internal sealed partial record FinishedRestore(
     DatabaseProcedure Procedure, [Fixed64] ulong FormerSystem, [Max(FinishedRestore.MaxAside)] string Aside,
@@ -81,9 +83,9 @@ internal sealed partial record LeftTimelines([Max(LeftTimelines.Capacity)] IRead
     public const int Capacity = 16;
 }
 
-/// <summary>A timeline that was the database's until a restore.</summary>
-/// <param name="Until">When the restored data took its place, in microseconds since 1970.</param>
-/// <param name="End">The LSN up to which a copy had it; zero if unknown.</param>
+/// <summary>A timeline that the database used until a restore abandoned it.</summary>
+/// <param name="Until">When the restore replaced the data, in microseconds since 1970.</param>
+/// <param name="End">The furthest LSN that any copy had reached on this timeline; zero if unknown.</param>
 [Wire]
 internal readonly partial record struct LeftTimeline(
     int Timeline, long Until, [Since(FeatureLevel.VerifiedRestores)] ulong End = 0);

@@ -6,11 +6,12 @@ namespace Ocf.Resources;
 /// <param name="Pending">The first few settings that wait for a restart.</param>
 /// <param name="Differing">The first few settings in which a standby differs from the primary.</param>
 /// <param name="Slots">The first few logical slots that the server would have as the primary, by name.</param>
-/// <param name="HasNewPrograms">Its programs were replaced since it started.</param>
+/// <param name="HasNewPrograms">Whether the PostgreSQL binaries were replaced since the server started.</param>
 /// <param name="LowersLimits">
-/// It runs with a higher limit than its settings ask for. A standby can lower that only after its primary.
+/// Whether a restart would lower a limit such as <c>max_connections</c>. A standby can lower a limit only after its
+/// primary has.
 /// </param>
-/// <param name="HasFailoverSlots">Some of its slots are to be synchronized to the standbys.</param>
+/// <param name="HasFailoverSlots">Whether some replication slots are to be synchronized to the standbys.</param>
 /// <param name="Unarchived">The number of files that wait for a failing or hanging archiver; zero if it works.</param>
 [Wire, Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record ServerFacts(

@@ -32,11 +32,14 @@ internal static class StandbyRules
         // A cleanly stopped primary stays down, because the manager may promote it again, and it could not resume after
         // a start as a standby. During another copy's election it must start, so that it can send its WAL.
         if (!record.IsElecting && MayResume(record, input)) return new CopyStep.Wait();
-        // Freeze if there is no elected primary that this copy could follow.
+        // Freeze if there is no elected primary that this copy could follow: an election is open, none was ever won,
+        // this node was the last primary, or this copy is foreign and was forced.
         if (record is not { IsElecting: false, Primary.Node: var primary } || primary == input.Self
             || record.IsForeign(local))
             return NextFreezeStep(local) ?? new CopyStep.Wait();
 
+        // Otherwise follow the primary: leave any other upstream, let a job finish, and start the server. Repairing and
+        // streaming must wait until the primary serves.
         if (local.Upstream is { } upstream && upstream != primary) return new CopyStep.Detach();
         if (local.Job != CopyJob.None) return new CopyStep.Wait();
         if (local is { Data: CopyData.Whole, Server: ServerState.Down } && !local.CannotFollow(primary))
@@ -53,8 +56,8 @@ internal static class StandbyRules
     {
         if (input.Local is not { CanResume: true, Server: ServerState.Down, Position: var end }) return false;
 
-        // No primary resumes twice at one position. Its data might be a restored snapshot, and it would then write
-        // different WAL at positions that it has already used.
+        // A primary never resumes twice at the same position. The second time, its data might be a restored snapshot,
+        // and it would then write different WAL at positions that it has already used.
         var isPastLastResumption = end.Lsn > record.ResumedAt;
         var hasNoSuccessor =
             (record.Primary is null || record.Primary == input.Name) && end.Timeline >= record.Timeline;
@@ -81,7 +84,7 @@ internal static class StandbyRules
     }
 
     /// <summary>
-    /// Whether a foreign copy may be set aside, because the operator's restore or upgrade has replaced its database.
+    /// Whether a foreign copy may be rebuilt, because the operator's restore or upgrade has replaced its database.
     /// </summary>
     private static bool IsSuperseded(DatabaseRecord record, LocalCopy local)
     {

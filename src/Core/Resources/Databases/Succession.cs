@@ -63,7 +63,7 @@ internal static class Succession
 
     /// <summary>
     /// Returns the present nodes whose WAL the given node has or can fetch. A copy that is ahead and accepts no
-    /// sessions cannot send its WAL. It counts as absent, so it must be promoted itself if the proof needs it.
+    /// sessions cannot send its WAL, and is left out. If that WAL is needed, only that copy itself can be promoted.
     /// </summary>
     public static NodeSet FindNodesWithinReach(DatabaseState state, NodeSet present, NodeId node)
     {
@@ -86,9 +86,9 @@ internal static class Succession
 
     /// <summary>Returns the promotion score of a standby; <c>-INFINITY</c> if it would decline.</summary>
     /// <param name="isHealthy">
-    /// True if the node's instance has not failed. If it is the last primary, it is then tried first, even if another
-    /// copy starts a moment sooner (scenario a-database-that-is-enabled-again-keeps-its-primary). Should its crash
-    /// recovery take long, it declines the promotion.
+    /// True if the node's instance has not failed. A healthy last primary is tried first, even if another copy starts a
+    /// moment sooner (scenario <c>a-database-that-is-enabled-again-keeps-its-primary</c>). If its crash recovery takes
+    /// long, it declines the promotion.
     /// </param>
     public static int GetPromotionScore(
         DatabaseState state, NodeSet nodes, NodeSet present, NodeId node, bool isHealthy = false)
@@ -105,12 +105,15 @@ internal static class Succession
 
         var isBehind = GetValidCopies(state, present).Any(each => ownCopy.Position.IsBehind(each.Position));
         var name = new CopyName(node, ownCopy.Id);
-        // A copy that is behind must fetch WAL, which an obstacle to following would prevent.
+        // A copy that is behind must fetch WAL. It cannot if it has failed to follow its last upstream.
         if (isBehind && ownCopy.Obstacle != FollowObstacle.None) return Score.MinusInfinity;
         if (!CanServe(ownCopy)) return LastResortScore;
         if (!record.IsElecting && IsDesignatedPrimary(record, node, ownCopy, isBehind)) return DesignatedScore;
+
+        // This precedes the test for replaying, so that the last primary is preferred even during its crash recovery.
         if (isHealthy && record.Primary == name && !record.IsElecting) return CompleteScore;
         if (ownCopy is { IsReplaying: true } or { Server: ServerState.Starting, IsFinal: false }) return ReplayingScore;
+
         // An election that is still open was declined by its candidate, perhaps because a firewall kept that candidate
         // from fetching WAL. So prefer a copy that has nothing to fetch.
         if (record.IsElecting && isBehind) return FetchingScore;
@@ -138,8 +141,8 @@ internal static class Succession
     }
 
     /// <summary>
-    /// Whether the node can win without being forced: the copies within its reach have every write, the choice is not
-    /// ambiguous, and its own copy is of the cluster's database.
+    /// Whether the node can win without being forced: the copies whose WAL it has or can fetch have every write, the
+    /// choice is not ambiguous, and its own copy is of the cluster's database.
     /// </summary>
     private static bool CanWinWithoutLoss(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         FindMissingNodes(state, nodes, FindNodesWithinReach(state, present, node)).IsEmpty

@@ -12,12 +12,14 @@ internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
     /// <summary>The end of the WAL on the current timeline.</summary>
     public WalPosition End => Ends[^1];
 
-    /// <summary>The most recent timeline switches. The last entry of the history is its end, and no switch.</summary>
+    /// <summary>The most recent timeline switches. The last entry of <c>Ends</c> is not a switch.</summary>
     public TimelineForks LastForks => new([.. Ends.SkipLast(1).TakeLast(TimelineForks.Capacity)]);
 
     /// <summary>Returns the LSN from which this history has WAL that the other lacks, or null if it has none.</summary>
     public ulong? FindDivergenceFrom(TimelineHistory other)
     {
+        // Walk both histories from the oldest timeline, until they use different timelines or leave one at different
+        // positions.
         var lastCommonLsn = 0UL;
         foreach (var (own, theirs) in Ends.Zip(other.Ends))
         {
@@ -35,8 +37,8 @@ internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
 internal sealed partial record TimelineForks([Max(TimelineForks.Capacity)] IReadOnlyList<WalPosition> Ends)
 {
     /// <summary>
-    /// The most forks that are reported. Each promotion adds one to the history, and each report is a commit on all
-    /// nodes.
+    /// The maximum number of forks in a copy's report. The history grows with each promotion, but a report must stay
+    /// small, because it is committed on all nodes.
     /// </summary>
     public const int Capacity = 8;
 }

@@ -21,8 +21,8 @@ internal static class UpstreamRules
     private static readonly TimeSpan FirstSilenceLimit = TimeSpan.FromSeconds(3);
 
     /// <summary>
-    /// The limit after a failed attachment. A receiver may need this long to get past the dead addresses of its
-    /// upstream.
+    /// The longer idle limit after an attachment that did not stream. The WAL receiver may need this long to try the
+    /// unreachable addresses of its upstream before it finds one that works.
     /// </summary>
     private static readonly TimeSpan RetrySilenceLimit = TimeSpan.FromSeconds(30);
 
@@ -41,8 +41,8 @@ internal static class UpstreamRules
             return details.IdleDuration > silenceLimit ? new CopyStep.Detach() : null;
         }
 
-        // Wait for a final position. Also wait while the replay process is stalled. That process would have to start
-        // the stream, and the keeper restarts a stalled server only while it is detached.
+        // Wait for a final position. Also wait while the replay process is stalled, because it could not start the
+        // stream. Staying detached lets the keeper restart the stalled server, which it never does while attached.
         if (!local.IsFinal || details.StallDuration > TimeSpan.Zero || details.History is not { } ownHistory)
             return null;
 
@@ -61,7 +61,8 @@ internal static class UpstreamRules
         // so a copy that is far behind does not fill its disk.
         var mayFetch = primary is not null && input.Settings.HasArchive && !details.HasFetchFailed;
         // A rejection without a fork means that the copy has not diverged, but the upstream lacks the WAL.
-        if (step is CopyStep.Reject { Fork: null } && mayFetch)
+        var isWalMissing = step is CopyStep.Reject { Fork: null };
+        if (isWalMissing && mayFetch)
             return local.IsReplaying ? null : new CopyStep.Fetch(upstream);
         if (step is not null) return step;
 

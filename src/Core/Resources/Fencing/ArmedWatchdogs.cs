@@ -7,8 +7,8 @@ namespace Ocf.Resources;
 /// <summary>
 /// Tracks whether a lost node has a watchdog that will reset it, and how long that takes (paper 4.4.3). The cluster
 /// file does not prove this, because the node may never have read it, or may lack the device. So each incarnation
-/// reports what it has armed, and all members store that and pass it on in each view
-/// (a-watchdog-that-was-added-while-a-node-is-lost-confirms-nothing).
+/// reports what it has armed, and all members store that report and pass it on in each view (scenario
+/// <c>a-watchdog-that-was-added-while-a-node-is-lost-confirms-nothing</c>).
 /// </summary>
 /// <remarks>
 /// <para>
@@ -17,16 +17,17 @@ namespace Ocf.Resources;
 /// (<c>Incarnation</c>), and what it reported (<c>Armed</c>). The default value of those settings means no watchdog.
 /// </para>
 /// <para>
-/// An incarnation may be lost before it reports. If its cluster file has the watchdog, that is harmless: it has started
-/// nothing without arming it, and has not stopped its predecessor's watchdog. So a report is needed only from an
-/// incarnation that may have had a different watchdog. The last such one is <see cref="WatchdogFact.Doubted"/>. A
-/// member stores that doubt before it agrees to a view with the incarnation, or when its own file changes, and every
-/// later quorum includes such a member.
+/// An incarnation may be lost before it reports. That is harmless if its cluster file has the watchdog: the incarnation
+/// has started no resource without arming the watchdog, and has not stopped its predecessor's. So a report is needed
+/// only from an incarnation whose file may have had a different watchdog. Such an incarnation is "in doubt", and
+/// <see cref="WatchdogFact.Doubted"/> is the number of the last one. A member stores the doubt before it agrees to a
+/// view with that incarnation, or when its own file changes. Every later quorum includes a member that has stored it.
 /// </para>
 /// <para>
-/// A remote node is doubted by default, because a member may agree to a view with one that it does not hear, and would
-/// then notice no difference. Its incarnation is in doubt until some member has compared the watchdog in its heartbeats
-/// with the cluster file. <c>Seen</c> is its last incarnation in a view, and <c>Compared</c> the last one so compared.
+/// A member may agree to a view with a remote node that it does not hear, and would then notice no difference in their
+/// files. So an incarnation of a remote node is in doubt until some member has compared the watchdog in its heartbeats
+/// with the cluster file. <c>Seen</c> is the remote node's last incarnation that was in a view, and <c>Compared</c> is
+/// its last incarnation that was compared.
 /// </para>
 /// </remarks>
 internal sealed class ArmedWatchdogs(FencingState state)
@@ -106,8 +107,8 @@ internal sealed class ArmedWatchdogs(FencingState state)
 
     /// <summary>
     /// Marks a peer's incarnation as doubted if its watchdog may differ from ours. Nodes can share a view although a
-    /// device's agent or timeout differs between their files. A difference elsewhere raises no doubt
-    /// (a-node-that-missed-another-change-is-reset-by-its-pill).
+    /// device's agent or timeout differs between their files. A difference in other settings raises no doubt (scenario
+    /// <c>a-node-that-missed-another-change-is-reset-by-its-pill</c>).
     /// </summary>
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
@@ -165,11 +166,12 @@ internal sealed class ArmedWatchdogs(FencingState state)
         var fact = GetFact(node);
         var lastIncarnation = view.LastLifeOf(node);
 
-        // It is known which cluster file a member had. For a remote node, its last incarnation must have been compared.
+        // A member's cluster file is always known. A remote node's is known if its last incarnation was compared.
         var isFileKnown = !Cluster.RemoteNodes.Contains(node)
             || (view.Level >= FeatureLevel.RemoteWatchdogs && fact.Compared >= lastIncarnation);
 
-        // If the members' files differ, the node may have had any of them, so even its last incarnation is in doubt.
+        // If the members' files differ, the lost node may have had any of those files. Its last incarnation is then in
+        // doubt too.
         var doubtedIncarnation =
             isFileKnown && DoMembersAgree(view, fact) ? Math.Min(lastIncarnation, fact.Doubted) : lastIncarnation;
 
@@ -179,7 +181,8 @@ internal sealed class ArmedWatchdogs(FencingState state)
         if (endedIncarnation >= doubtedIncarnation && endedIncarnation >= fact.Incarnation) return null;
         if (fact.Incarnation < doubtedIncarnation)
             return $"the node has not reported that its watchdog is armed; {Remedy}";
-        if (fact.Armed == default) return $"the node has reported that it cannot arm its watchdog; {Remedy}";
+        var hasArmedNothing = fact.Armed == default;
+        if (hasArmedNothing) return $"the node has reported that it cannot arm its watchdog; {Remedy}";
         return fact.Armed.HasPill == device.IsPoisonPill
             ? null
             : $"the node has armed its watchdog {(fact.Armed.HasPill ? "with" : "without")} a poison pill; {Remedy}";

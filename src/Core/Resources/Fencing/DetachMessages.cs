@@ -4,9 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// States that an incarnation of a node detaches, leaving its resources running and its watchdog stopped, or that it
-/// has adopted such resources. Of two facts, the one of the later incarnation counts. Within one incarnation, detaching
-/// comes after adopting.
+/// States whether an incarnation of a node is detached. If <c>IsDetached</c> is true, it has left its resources running
+/// and its watchdog stopped. If false, it has adopted the resources that an earlier incarnation left. Of two facts, the
+/// later incarnation's is newer. Within one incarnation, detaching is newer than adopting.
 /// </summary>
 [Wire]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -35,7 +35,7 @@ internal sealed partial record DetachAnnounced(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>Acknowledges a <see cref="DetachAnnounced"/>, which the sender has stored in the given view.</summary>
+/// <summary>Tells a detaching node that the sender has stored its <see cref="DetachAnnounced"/>.</summary>
 [Wire(5, 11), Since(FeatureLevel.Detaching)]
 internal sealed partial record DetachStored(ViewId View) : Message
 {
@@ -43,7 +43,9 @@ internal sealed partial record DetachStored(ViewId View) : Message
 }
 
 /// <summary>Raised on a detaching node once all members of the view have stored its announcement.</summary>
-/// <param name="IsByMajority">Every later quorum will know of the detach, so the watchdog may be stopped.</param>
+/// <param name="IsByMajority">
+/// Whether every later quorum includes a member that has stored it. Only then may the watchdog be stopped.
+/// </param>
 internal sealed record DetachRecorded(ViewId View, bool IsByMajority) : Event;
 
 /// <summary>Raised when this node is back after detaching, and can again be fenced like any other.</summary>

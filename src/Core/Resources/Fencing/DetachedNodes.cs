@@ -10,12 +10,14 @@ internal sealed class DetachedNodes
     // By node index: the state of each resource, or null if the node's resources are unknown.
     private readonly SortedDictionary<string, ResourceState>?[] _states;
 
-    /// <param name="records">The detach records of the nodes that have not started since.</param>
+    /// <param name="nodes">All detached nodes outside the view.</param>
+    /// <param name="records">The detach records of those of the nodes that have not started again since.</param>
     public DetachedNodes(NodeSet nodes, IReadOnlyList<DetachRecord> records)
     {
         Nodes = nodes;
         Records = records;
         _states = new SortedDictionary<string, ResourceState>?[nodes.IndexLimit];
+        // A record without instances was learned from a third node, and says nothing about the resources.
         foreach (var (fact, instances) in records.Where(each => each.Instances.Count > 0))
         {
             NodesWithKnownResources += fact.Node;

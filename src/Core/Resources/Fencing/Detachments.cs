@@ -16,8 +16,9 @@ namespace Ocf.Resources;
 /// replied, the node raises <see cref="DetachRecorded"/>. Members also pass the facts on in their fencing "notices".
 /// </para>
 /// <para>
-/// The fact stays valid when a later incarnation joins, because that one may die before its watchdog runs. The new
-/// incarnation revokes the fact itself ("reattaches"), once it has held a watchdog lease, so that its watchdog runs.
+/// The fact stays valid when a later incarnation of the node joins, because that incarnation may die before its
+/// watchdog runs. Once it has held a watchdog lease, which shows that the watchdog runs, the new incarnation revokes
+/// the fact ("reattaches").
 /// </para>
 /// </remarks>
 internal sealed class Detachments(FencingState state)
@@ -73,9 +74,9 @@ internal sealed class Detachments(FencingState state)
     }
 
     /// <summary>
-    /// The detached nodes whose daemon has ended, which for quorum, the log and locks is the same as leaving. In a
-    /// two-node cluster, the peer may have run alone since, so each node may have stored that the other detached. There
-    /// the fact counts only for the incarnation of this node that received the announcement.
+    /// The detached nodes whose daemon has ended. Quorum, the log and locks treat them like nodes that have left. In a
+    /// two-node cluster, the peer may have restarted and run alone since, so each node may have stored that the other
+    /// detached. There a fact counts only until this node restarts, and only if it received the announcement itself.
     /// </summary>
     public NodeSet EndedDaemons
     {
@@ -137,8 +138,8 @@ internal sealed class Detachments(FencingState state)
     }
 
     /// <summary>
-    /// Repeats this node's announcement to the sender of a notice. The first one may have arrived before the view, and
-    /// the notice shows that the sender has the view now.
+    /// Repeats this node's announcement to the sender of a notice. The first announcement may have reached that node
+    /// before it had installed the view, and so have been ignored. The notice shows that it has the view now.
     /// </summary>
     public void OnNotice(NodeId from, Effects effects)
     {
@@ -179,8 +180,8 @@ internal sealed class Detachments(FencingState state)
     }
 
     /// <summary>
-    /// Whether every later quorum includes one of the members of this quorate view. Without quorum rules to consult,
-    /// that is so unless a single member has quorum without a majority, as one node of a pair may.
+    /// Whether every later quorum includes one of the members of this quorate view. If no quorum rules are available,
+    /// assume that it does, unless a single member has quorum without a majority, as one node of a pair may.
     /// </summary>
     private bool OverlapsLaterQuorums(View view, NodeSet members)
     {

@@ -5,9 +5,10 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Describes a cluster as a Pacemaker CIB, for tools (paper 4.4.5). It extends the <see cref="SchedulerModel"/> with
-/// what the manager and the nodes handle themselves: fencing, quorum, and operations. The scheduler would decide those
-/// by Pacemaker's rules, whereas a <see cref="Forecast"/> uses the manager's.
+/// Describes a cluster as a CIB, Pacemaker's document of configuration and status, for tools (paper 4.4.5). It starts
+/// from the <see cref="SchedulerModel"/>, and adds what that model omits: fencing, quorum, and operations. The model
+/// omits them because a running cluster decides them in the resource manager and on the nodes, not in the scheduler.
+/// Given this CIB, the scheduler decides them by Pacemaker's rules, whereas a <see cref="Forecast"/> uses Ocf's.
 /// </summary>
 /// <remarks>
 /// This folder exports a running cluster as a CIB. <c>ClusterDescription</c> builds it, <c>SettingsExporter</c> writes
@@ -28,7 +29,8 @@ public static class ClusterDescription
     public static SchedulerInput Settled(ClusterConfiguration configuration, long date)
     {
         var idle = CreateIdleSituation(configuration, configuration.AllNodes) with { Date = date };
-        return Of(PlanSimulator.RunRounds(idle, (_, _) => { }).Last());
+        var finalSituation = PlanSimulator.RunRounds(idle, (_, _) => { }).Last();
+        return Of(finalSituation);
     }
 
     /// <summary>
@@ -63,7 +65,8 @@ public static class ClusterDescription
             AddOmittedSettings(situation.Configuration, SettingsExporter.Export(planningInput.BuildSchedulerInput()));
         return input with
         {
-            // Enable fencing without devices, because as resources they would count towards their nodes' load.
+            // Make fencing possible by declaring a watchdog. Fence devices are not exported, because in a CIB they are
+            // resources, and would count towards their nodes' load.
             Options =
             [
                 .. input.Options, SchedulerModel.CreateAttributeBlock(("stonith-watchdog-timeout", "1s")),
@@ -89,6 +92,7 @@ public static class ClusterDescription
                 .. input.Options,
             ],
             Resources = [.. input.Resources.Select(definition => AddOmittedSettings(definition, configuration))],
+            // The two lists have the same order. Use each ticket as configured, but with the model's id of its resource.
             TicketConstraints =
             [
                 .. input.TicketConstraints.Zip(
@@ -130,18 +134,21 @@ public static class ClusterDescription
             yield return monitor with { IntervalMs = GetMonitorIntervalMs(resource, isPromoted: true),
                 Role = Role.Promoted };
 
-        OperationDefinition CreateOperation(string name) => new(
-            Id: "", name, IntervalMs: 0, Role.Unknown, Enabled: true,
-            resource.OnFail.Special.Where(each => each.Action == name).Select(each => ToKeyword(each.Response))
-                .FirstOrDefault(),
-            FormattableString.Invariant($"{TimeoutOf(name).Ticks / TimeSpan.TicksPerMillisecond}ms"), Meta: []);
+        OperationDefinition CreateOperation(string name)
+        {
+            var onFail = resource.OnFail.Special.Where(each => each.Action == name)
+                .Select(each => ToKeyword(each.Response))
+                .FirstOrDefault();
+            var timeout = FormattableString.Invariant($"{TimeoutOf(name).Ticks / TimeSpan.TicksPerMillisecond}ms");
+            return new(Id: "", name, IntervalMs: 0, Role.Unknown, Enabled: true, onFail, timeout, Meta: []);
+        }
 
         TimeSpan TimeoutOf(string name) => (TimeSpan)ResourceOptions.GetTimeoutOption(name).GetValue(resource);
     }
 
     /// <summary>
-    /// Returns a monitor's interval in milliseconds. The scheduler tells monitors apart by their interval, so that of
-    /// the promoted role is one second longer.
+    /// Returns a monitor's interval in milliseconds. The scheduler tells monitors apart by their interval, so the
+    /// promoted role's monitor gets an interval that is one second longer.
     /// </summary>
     internal static long GetMonitorIntervalMs(Resource resource, bool isPromoted) =>
         resource.Monitor.Ticks / TimeSpan.TicksPerMillisecond + (isPromoted ? 1000 : 0);

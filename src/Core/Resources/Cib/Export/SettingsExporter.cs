@@ -3,7 +3,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
-/// <summary>Writes the planner's options as attributes of a CIB, which <see cref="MetaAttributes"/> reads.</summary>
+/// <summary>
+/// Converts the planner's typed settings into the name-value attributes of a CIB (Pacemaker's configuration document),
+/// for <see cref="ClusterDescription"/>. <see cref="MetaAttributes"/> reads such attributes back.
+/// </summary>
 internal static class SettingsExporter
 {
     /// <summary>Returns the input with its typed settings replaced by the equivalent text attributes.</summary>
@@ -27,6 +30,7 @@ internal static class SettingsExporter
         if (settings.AllowsMigration is { } migrates) yield return ("allow-migrate", FormatFlag(migrates));
         if (settings.IsManaged is { } isManaged) yield return ("is-managed", FormatFlag(isManaged));
         if (settings.TargetRole is { } role) yield return ("target-role", role.ToString());
+        // The priority of a unique clone is written below, with its clone settings.
         if (settings is { Priority: { } priority, CloneSettings: not { IsUnique: true } })
             yield return ("priority", FormatNumber(priority));
         if (settings.CloneSettings is { IsInterleaved: true }) yield return ("interleave", FormatFlag(true));
@@ -34,10 +38,11 @@ internal static class SettingsExporter
         if (settings.MigrationThreshold is { } threshold) yield return ("migration-threshold", FormatNumber(threshold));
         if (settings.IsCritical is { } isCritical) yield return ("critical", FormatFlag(isCritical));
         if (settings.Stickiness is { } stickiness) yield return ("resource-stickiness", FormatNumber(stickiness));
-        foreach (var each in settings.CloneSettings is { } clone ? Export(clone, settings.Priority ?? 0) : [])
-            yield return each;
+        if (settings.CloneSettings is not { } clone) yield break;
+        foreach (var attribute in Export(clone, settings.Priority ?? 0)) yield return attribute;
     }
 
+    /// <summary>Returns a clone's attributes. A clone is unique if its instances are not interchangeable.</summary>
     private static (string, string)[] Export(CloneSettings clone, int priority) => clone.IsUnique
         ?
         [
@@ -53,6 +58,7 @@ internal static class SettingsExporter
             ("promoted-max", FormatNumber(clone.PromotedMax)), ("clone-min", FormatNumber(clone.Min)),
         ];
 
+    /// <summary>Returns the cluster-wide options as one block of attributes.</summary>
     private static AttributeBlock Export(ClusterOptions options) => CreateBlock(((string, string)[])
     [
         ("placement-strategy", options.PlacementStrategy.ToString().ToLowerInvariant()),
@@ -63,6 +69,7 @@ internal static class SettingsExporter
         .. options.HealthScores.Given.Select(each => (each.Name, FormatNumber(each.Score))).ToArray(),
     ]);
 
+    /// <summary>Converts a node's capacity, or a resource's need for capacity, into utilization attributes.</summary>
     private static IReadOnlyList<AttributeBlock> Export(KeyValuePair<string, int>[]? amounts) =>
         amounts is null or [] ? [] : [CreateBlock([.. amounts.Select(each => (each.Key, FormatNumber(each.Value)))])];
 

@@ -7,8 +7,9 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Encodes a <see cref="Situation"/> as properties of a <see cref="ClusterDescription"/>, so that a client can make the
-/// same <see cref="Forecast"/> as the coordinator. The rest of a CIB cannot distinguish an operator's ban from a
-/// failure, or a disabled group from one that is kept down. Actions in progress count as done.
+/// same <see cref="Forecast"/> as the coordinator. The properties are needed because the standard parts of a CIB cannot
+/// distinguish an operator's ban from a failure, or a disabled group from one that is prevented from running. Actions
+/// in progress are written as if they had finished.
 /// </summary>
 /// <remarks>Each value is a list of numbers. A later release may append to it.</remarks>
 internal static class SituationAttributes
@@ -60,20 +61,23 @@ internal static class SituationAttributes
                 situation.GetEnabledMemberCount(group));
         foreach (var node in situation.Members)
         {
+            // Facts are the node's attributes.
             values.AddRange((situation.Facts?[node.Index] ?? [])
                 .Select(fact => (GetAttributePrefix(node) + fact.Name, fact.Value)));
             foreach (var (i, resource) in configuration.Resources.Index())
             {
                 var status = table[node, i];
                 var score = situation.GetPromotionScore(i, node);
-                if (status is { State: ResourceState.Stopped, FailCount: 0, Ban: ResourceBan.None } && score is null)
-                    continue;
+                var hasNothingToRecord =
+                    status is { State: ResourceState.Stopped, FailCount: 0, Ban: ResourceBan.None } && score is null;
+                if (hasNothingToRecord) continue;
                 AddProperty(
                     GetPropertyName(resource, node), (long)status.State, status.FailCount, (long)status.Ban,
                     (long)status.Demands, score ?? None);
             }
         }
 
+        // A detached node outside the view may still run resources. Write their states, where these are known.
         if (!situation.AbsentDetached.IsEmpty) AddProperty(DetachedProperty, Encode(situation.AbsentDetached));
         foreach (var node in situation.AbsentDetached & situation.Detached.NodesWithKnownResources)
         foreach (var resource in configuration.Resources)

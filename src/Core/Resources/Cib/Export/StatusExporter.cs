@@ -4,8 +4,9 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The status section of an exported CIB. That format has no states, so each is written as the shortest history of
-/// operations that leads to it. Only tools read this; no plan of a cluster does.
+/// Builds the status section of an exported CIB, for <see cref="ClusterDescription"/>. A CIB records operations and not
+/// states, so each resource's state is written as the shortest history of operations that leads to it. Only tools read
+/// the result; a running cluster does not plan from it.
 /// </summary>
 internal static class StatusExporter
 {
@@ -33,7 +34,8 @@ internal static class StatusExporter
         if (nodeState.MustBeEvacuated) attributes.Add(("standby", "on"));
         foreach (var resource in nodeState.IsPresent ? cluster.Resources : [])
         {
-            if (BuildHistory(input, resource.Index, node) is not [_, ..] history) continue;
+            var history = BuildHistory(input, resource.Index, node);
+            if (history.Length == 0) continue;
             var status = table[node, resource.Index];
             var agent = SchedulerModel.SplitAgentName(resource.Agent);
             if (status.FailCount > 0)
@@ -44,12 +46,12 @@ internal static class StatusExporter
         }
 
         return new NodeRecord(
-            name,
-            name,
-            nodeState.IsPresent,
-            nodeState.IsPresent,
-            joinState,
-            joinState,
+            Id: name,
+            Name: name,
+            InCluster: nodeState.IsPresent,
+            ProcessOnline: nodeState.IsPresent,
+            Join: joinState,
+            Expected: joinState,
             IsRemote: false,
             Fenced: false,
             nodeState.IsUnderMaintenance,
@@ -73,11 +75,13 @@ internal static class StatusExporter
             CopyState.BrokenRole => [Start, Promote, FailedMonitor with { OnFail = "demote" }],
             CopyState.Blocked => [Start, FailedMonitor with { OnFail = "block" }],
             CopyState.StopFailed => [Start, CreateFinishedOperation("stop", call: 3, GenericError)],
+            // In the remaining states, the resource has migrated from this node to copy.Peer, or is doing so.
             _ => [Start,
                 CreateFinishedOperation("migrate_to", call: 3) with { MigrateTarget = cluster.NameOf(copy.Peer) }],
         };
 
-        // A CIB can express a leftover copy only as the source of a finished migration.
+        // A leftover is what remains to be stopped on the source of a migration. A CIB expresses that by recording the
+        // finished migration on its target, which is this node.
         IEnumerable<OperationRecord> IncomingMigrations() =>
             from other in cluster.AllNodes.Select(each => each)
             where input[resource, other] is { State: CopyState.Leftover } leftover && leftover.Peer == node
@@ -95,7 +99,8 @@ internal static class StatusExporter
         var interval = ClusterDescription.GetMonitorIntervalMs(resource, isPromoted);
         var code = isPromoted ? RunningPromoted : Success;
         var monitor = last with { Task = "monitor", IntervalMs = interval };
-        if (last.IntervalMs > 0) return [.. history[..^1], monitor];
+        var endsWithFailedMonitor = last.IntervalMs > 0;
+        if (endsWithFailedMonitor) return [.. history[..^1], monitor];
         if (!state.IsRunning()) return history;
         return [.. history, monitor with { ExitCode = code, Expected = code, Call = last.Call + 1 }];
     }

@@ -2,7 +2,11 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>How often a resource has failed on a node, as the node's attributes say.</summary>
+/// <summary>Reads from a node's attributes how often a resource has failed there.</summary>
+/// <remarks>
+/// An attribute has a name such as <c>fail-count-db:1#monitor_10000</c>: a prefix, the resource's id, and optionally an
+/// instance number and an operation. The instances of an anonymous (not unique) clone share their fail counts.
+/// </remarks>
 internal sealed class FailCount
 {
     private readonly Instance _instance;
@@ -17,7 +21,7 @@ internal sealed class FailCount
         Count = AddFailCounts(node, count: 0);
         if (instance is { IsContainer: true, Definition.IsImplied: false })
         {
-            // What fails in a container counts as its failure.
+            // The failures of resources that run in a container count as failures of the container.
             foreach (var contained in state.Primitives)
                 if (contained.Container == instance)
                     Count = new FailCount(contained).AddFailCounts(node, Count);
@@ -28,10 +32,14 @@ internal sealed class FailCount
         long lastFailureMs = 0;
         foreach (var value in FindAttributeValues("last-failure-", node))
             lastFailureMs = Math.Max(lastFailureMs, Written.Milliseconds(value));
+
+        // Input.Now is in seconds. If no time of a failure is recorded, the failures do not expire.
         HasExpired = lastFailureMs > 0 && lastFailureMs + timeout <= state.Input.Now * 1000;
     }
 
-    /// <summary>Creates an instance that only reads the attributes of a resource inside a container.</summary>
+    /// <summary>
+    /// Creates a helper on which only <see cref="AddFailCounts"/> is called, for a resource inside a container.
+    /// </summary>
     private FailCount(Instance contained) => _instance = contained;
 
     public int Count { get; }
@@ -39,6 +47,7 @@ internal sealed class FailCount
     /// <summary>Whether the resource's <c>failure-timeout</c> has passed since its last failure.</summary>
     public bool HasExpired { get; }
 
+    /// <summary>Returns <paramref name="count"/> plus this resource's fail counts on the node.</summary>
     private int AddFailCounts(Node node, int count)
     {
         Invariant.That(count >= 0);
@@ -69,13 +78,15 @@ internal sealed class FailCount
     }
 
     /// <summary>
-    /// Whether an attribute belongs to this resource, given the rest of its name after the id. That rest may hold an
-    /// instance number, and then an operation.
+    /// Whether an attribute belongs to this resource, and not to one with a longer id. <paramref name="suffix"/> is the
+    /// part of the attribute's name after the id, such as <c>:1#monitor_10000</c>.
     /// </summary>
     private bool IsOwnAttribute(ReadOnlySpan<char> suffix)
     {
-        var end = suffix.IndexOf('#');
-        if (end >= 0) suffix = suffix[..end];
-        return suffix.IsEmpty || (_isAnonymous && suffix[0] == ':' && suffix.LastIndexOf(':') == 0);
+        var operationStart = suffix.IndexOf('#');
+        if (operationStart >= 0) suffix = suffix[..operationStart];
+        if (suffix.IsEmpty) return true;
+        var isInstanceNumber = suffix[0] == ':' && suffix.LastIndexOf(':') == 0;
+        return _isAnonymous && isInstanceNumber;
     }
 }

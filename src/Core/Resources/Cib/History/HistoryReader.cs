@@ -30,7 +30,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
         Invariant.That(_outgoingMigrations.Count == 0);
         var orderedNodes = ListNodesInStatusOrder();
 
-        // Read the members in two passes, so that instances that may be replaced get the higher numbers.
+        // Clone instances are numbered as their records are read. Read the members in two passes, so that instances
+        // that may be replaced (see IsReplaceable) get the higher numbers.
         foreach (var replaceableFilter in (ReadOnlySpan<bool>)[false, true])
             foreach (var node in orderedNodes)
                 if (!node.IsRemote)
@@ -83,7 +84,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     {
         Invariant.That(node.Index < state.Nodes.Count);
         // A member is "gone" if it is offline and will not be fenced: it was powered off or left cleanly, or fencing is
-        // disabled. It is taken to run nothing, apart from the exceptions in CheckActiveOnGoneNode.
+        // disabled. It is assumed to run nothing, apart from the exceptions in EvaluateRecordOfGoneNode.
         var awaitsFencing = node.IsUnclean && state.Options.FencingEnabled;
         var isGone = !node.IsOnline && !node.IsRemote && !awaitsFencing;
         var records = node.Record?.Resources ?? [];
@@ -99,8 +100,9 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     }
 
     /// <summary>
-    /// Whether another instance may start before this record's node is off. Such an instance is numbered after those
-    /// that are running. In an Ocf cluster, so is a failed one (a-failed-probe-does-not-displace-a-healthy-instance).
+    /// Whether a new instance may replace the one in this record without waiting for the record's node to be fenced. In
+    /// an Ocf cluster, a failed clone instance counts as replaceable too (scenario
+    /// <c>a-failed-probe-does-not-displace-a-healthy-instance</c>).
     /// </summary>
     private bool IsReplaceable(Node node, ResourceRecord record)
     {
@@ -180,8 +182,9 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     }
 
     /// <summary>
-    /// Whether a resource may still be active on a node that is gone. A node that left cleanly has stopped everything
-    /// that is managed. If its records show otherwise, the shutdown is not trusted and the node is fenced.
+    /// Returns whether a resource may still be active on a node that is gone. A node that left cleanly has stopped all
+    /// managed resources. If this record shows otherwise, the shutdown is not trusted, and the node is marked for
+    /// fencing. A record of an unknown resource adds an orphan.
     /// </summary>
     private bool EvaluateRecordOfGoneNode(Node node, ResourceRecord record)
     {
@@ -232,6 +235,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
         var isAtMostRestart = response <= FailureResponse.Restart;
         if (node.IsUnclean && isAtMostRestart && instance.RunningOn.Length > 1) return;
         instance.IsFailed |= instance.RunningOn.Contains(node);
+
+        // The resource is not blocked by a failure on an unclean node.
         if (node.IsUnclean && response == FailureResponse.Block) return;
         switch (response)
         {
@@ -311,6 +316,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
         var replay = new OperationReplay(state, firstInstance, node, record);
         var instance = tree.MatchAnonymousInstance(clone, baseId, node, replay.Role > Role.Stopped);
         if (record.Id == baseId) clone.HasUnnumberedRecords = true;
+
+        // A record that matches no instance still shows that the clone has been probed on the node.
         if (instance is null) firstInstance.Records[node.Index] ??= record;
         else if (replay.Role > Role.Stopped) instance.RecordedId = record.Id;
         return (instance, replay);

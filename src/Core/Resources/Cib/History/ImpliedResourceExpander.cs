@@ -7,6 +7,10 @@ namespace Ocf.Resources.Scheduling;
 /// Adds the nodes and resources that a configuration implies without listing them: remote nodes behind connections, the
 /// connections to guest nodes, and the containers, addresses and connections of a bundle.
 /// </summary>
+/// <remarks>
+/// A connection is the resource through which the cluster reaches a remote node. A guest node is a remote node that
+/// runs inside a resource, such as a virtual machine. A bundle is a set of identical containers, called replicas.
+/// </remarks>
 internal sealed class ImpliedResourceExpander
 {
     // The last part of a replica's IPv4 address runs from 1 to this number.
@@ -26,7 +30,8 @@ internal sealed class ImpliedResourceExpander
             AddImpliedNodes(definition);
         }
 
-        // The list of nodes holds what an administrator has set for a remote node.
+        // The configured list of nodes may have an entry with an administrator's settings for an implied node. Use that
+        // entry, but keep the implied kind and id.
         foreach (var node in input.Nodes.Where(node => node.Kind != NodeKind.Member))
         {
             var index = _nodes.FindIndex(known => known.Name == node.Name);
@@ -85,7 +90,7 @@ internal sealed class ImpliedResourceExpander
     }
 
     private static ResourceDefinition CreateConnection(string node, string container) =>
-        CreateImpliedPrimitive(node, "pacemaker", "remote", "30s", container);
+        CreateImpliedPrimitive(id: node, provider: "pacemaker", type: "remote", interval: "30s", container);
 
     private static ResourceDefinition CreateImpliedPrimitive(
         string id, string provider, string type, string interval, string? container = null) =>
@@ -181,6 +186,8 @@ internal sealed class ImpliedResourceExpander
         if (address.Split('.') is not [var first, var second, var third, var fourth]) return address;
         if (!byte.TryParse(third, CultureInfo.InvariantCulture, out var network)) return address;
         if (!byte.TryParse(fourth, CultureInfo.InvariantCulture, out var host)) return address;
+
+        // Count the hosts from zero, and carry into the third part: 10.0.0.254 plus one is 10.0.1.1.
         var hostIndex = host + offset - 1;
         var subnet = FormatNumber(network + hostIndex / HostsPerSubnet);
         return $"{first}.{second}.{subnet}.{FormatNumber(hostIndex % HostsPerSubnet + 1)}";

@@ -38,7 +38,8 @@ internal sealed class MigrationReader(ClusterState state)
             return;
         }
 
-        if (arrival is not null && !OperationReplay.HasFailed(arrival) && arrival.Status != OperationStatus.Pending)
+        var hasArrivalEnded = arrival is not null && arrival.Status != OperationStatus.Pending;
+        if (arrival is not null && hasArrivalEnded && !OperationReplay.HasFailed(arrival))
         {
             // The resource has arrived, and what is left on the source only needs to be stopped.
             var sourceIndex = Array.IndexOf(instance.RunningOn, source);
@@ -48,9 +49,9 @@ internal sealed class MigrationReader(ClusterState state)
             return;
         }
 
-        if (arrival is not null && arrival.Status != OperationStatus.Pending)
+        if (hasArrivalEnded)
         {
-            // The second half has failed on the target.
+            // The arrival has failed on the target.
             instance.IsFailed |= instance.IsActive;
             // Among nodes with equal scores, recovery prefers the first in RunningOn. Reversing the list makes that
             // the node whose record was read last.
@@ -65,12 +66,14 @@ internal sealed class MigrationReader(ClusterState state)
             return;
         }
 
-        // The second half has not finished, so the resource may already be active on the target. Nothing needs to be
-        // added if that is known already, or if the target has no record of the resource or has stopped it since.
+        // The arrival has not finished, so assume that the resource is active on the target. That is unnecessary if it
+        // is known to be active there, and wrong if the target has no record of it or has stopped it since.
         if (isActiveOnTarget || instance.Records[target.Index] is null || HasStoppedSince(instance, target, departure))
             return;
         instance.RunningOn = [target, .. instance.RunningOn];
         if (instance.Role < Role.Started) instance.Role = Role.Started;
+
+        // If the source no longer runs the resource, only the assumption above says that it is active.
         if (instance.RunningOn.Contains(source)) instance.PartialMigration = (source, target);
         else instance.IsOnlyInferred = true;
     }

@@ -3,7 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Reads the nodes of a CIB, and the state of each: online, lost, shutting down, in standby or in maintenance.
+/// Reads the nodes of a CIB (Pacemaker's document of configuration and status), and the state of each: online, lost,
+/// shutting down, in standby or in maintenance. This is the first step of <see cref="Scheduler"/>.
 /// </summary>
 internal sealed class NodeReader(ClusterState state)
 {
@@ -97,8 +98,14 @@ internal sealed class NodeReader(ClusterState state)
         // The node has lost its membership or its process. That is a failure only if it was expected to be a member.
         // Otherwise it is down, or is still starting up.
         node.IsOnline = isInCluster;
-        if (record.Expected != "member") node.IsPending = isInCluster;
-        else node.MarkForFencing(
+        var isExpectedAsMember = record.Expected == "member";
+        if (!isExpectedAsMember)
+        {
+            node.IsPending = isInCluster;
+            return;
+        }
+
+        node.MarkForFencing(
             isInCluster ? "peer process is no longer available" : "peer is no longer part of the cluster");
     }
 

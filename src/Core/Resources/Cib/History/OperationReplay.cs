@@ -3,16 +3,23 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// Goes through the operations of one resource on one node, in the order in which they were called, to learn what the
-/// resource does there now.
+/// Replays the recorded operations of one resource on one node, in the order in which they were called, to derive the
+/// resource's current role and failures there. <see cref="HistoryReader"/> applies the result.
 /// </summary>
 /// <remarks>
 /// The constructor does the whole replay, and the properties hold the result. A probe is a monitor with interval zero.
-/// Two enums are compared by their order. Roles ascend from <c>Stopped</c> over <c>Started</c> and <c>Unpromoted</c> to
-/// <c>Promoted</c>. Responses ascend in severity: <c>Ignore</c>, <c>Demote</c>, <c>Restart</c>,
-/// <c>RestartContainer</c>, <c>ResetRemote</c>, <c>Block</c>, <c>Stop</c>, <c>Standby</c>, <c>Fence</c>. An instance's
-/// <c>ActiveRole</c> is the role in which it starts. A "connection" is the resource that connects a remote node, and
-/// its <c>ReconnectMs</c> is how long it stays down after a failure.
+/// <para>
+/// Roles are compared by their order: <c>Stopped</c>, <c>Started</c>, <c>Unpromoted</c>, <c>Promoted</c>. An instance's
+/// <c>ActiveRole</c> is the role in which it starts.
+/// </para>
+/// <para>
+/// Responses to failures are compared by severity: <c>Ignore</c>, <c>Demote</c>, <c>Restart</c>,
+/// <c>RestartContainer</c>, <c>ResetRemote</c>, <c>Block</c>, <c>Stop</c>, <c>Standby</c>, <c>Fence</c>.
+/// </para>
+/// <para>
+/// A "connection" is the resource that connects a remote node. Its <c>ReconnectMs</c> is how long it stays down after a
+/// failure.
+/// </para>
 /// </remarks>
 internal sealed class OperationReplay
 {
@@ -214,8 +221,9 @@ internal sealed class OperationReplay
         var response = ChooseResponse(operation);
         IsFailureIgnored |= response == FailureResponse.Ignore;
         var code = NormalizeExitCode(operation);
-        if (code == NotRunning && operation.Task == "monitor" && _instance is { IsManaged: false, IsBlocked: false }
-            && !_state.LacksFencing)
+        var isFoundStopped = code == NotRunning && operation.Task == "monitor";
+        var isUnmanaged = _instance is { IsManaged: false, IsBlocked: false };
+        if (isFoundStopped && isUnmanaged && !_state.LacksFencing)
         {
             // Someone else has stopped the unmanaged resource, which is allowed.
             Role = Role.Stopped;
@@ -248,7 +256,8 @@ internal sealed class OperationReplay
             _ => Role < _instance.ActiveRole ? _instance.ActiveRole : Role,
         };
         if (operation.Task != "stop") return;
-        if (Role == Role.Stopped) IsFailureIgnored = true;
+        var isTreatedAsStopped = Role == Role.Stopped;
+        if (isTreatedAsStopped) IsFailureIgnored = true;
         else HasFailedToStop = true;
     }
 

@@ -29,6 +29,8 @@ internal static class Operations
         var policy = operation?.OnFail;
         policy ??= EvaluateMetaAttributes(state, instance, operation, task, intervalMs)["on-fail"];
         if (policy is not null) return policy;
+
+        // A quirk is a peculiarity of Pacemaker, which the scheduler imitates for input that comes from Pacemaker.
         var inheritsPolicy = task == "demote" && state.HasQuirk(Quirk.DemotionInheritsOnFail);
         return inheritsPolicy ? GetPromotedMonitorPolicy(instance) : null;
     }

@@ -27,6 +27,8 @@ internal sealed class ParameterChangeDetector(ClusterState state)
             .Where(IsBaselineOperation)
             .MaxBy(operation => operation.Call);
         if (last is not { Digest: not null }) return Change.None;
+
+        // Apart from a start, an operation's checksum is used only if the agent ran to its end.
         var isComparable = last.Status == OperationStatus.Done || last.Task == "start";
         return isComparable ? CompareWithOperation(last, instance, node) : Change.None;
     }
@@ -86,8 +88,8 @@ internal sealed class ParameterChangeDetector(ClusterState state)
         if (state.Input.Digest is null || instance.Definition.IsImplied) return false;
         if (FindLastFailure(instance, node) is not { } failure) return false;
 
-        // GetRequiredChange looks at neither orphans nor failed starts. So for a top-level orphan, and for a configured
-        // resource whose start has failed, compare with the checksum in the failure's own record.
+        // Normally GetRequiredChange tells whether the parameters have changed, but it ignores orphans and failed
+        // starts. For a top-level orphan or a failed start, compare with the checksum in the failure's own record.
         var usesFailureDigest = instance.IsOrphan ? instance.Parent is null : failure.Task == "start";
         if (failure.Digest is { } digest && usesFailureDigest)
             return !MatchesDigest(EvaluateParameters(instance, node, failure), digest);
@@ -133,6 +135,7 @@ internal sealed class ParameterChangeDetector(ClusterState state)
             digest);
     }
 
+    /// <summary>Returns a recurring operation's timeout: its own, the operation default, or else 20 seconds.</summary>
     private long GetTimeoutMs(Instance instance, OperationRecord operation)
     {
         Invariant.That(operation.IntervalMs > 0);

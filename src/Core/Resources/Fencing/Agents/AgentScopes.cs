@@ -4,8 +4,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Determines from an agent's meta-data whether a fence device cuts storage instead of power (paper 4.4.3). That is so
-/// for any agent that asks for unfencing, whatever its name. If it were treated as a power switch, it would never
-/// unfence a node, and would then confirm each fencing without cutting anything.
+/// for any agent that asks for unfencing, whatever its name. If such a device were treated as a power switch, no node
+/// would ever be unfenced, and each fencing would be confirmed without cutting anything.
 /// </summary>
 /// <remarks>
 /// A device's "scope" is what it cuts, such as power or storage. <c>ScopeSource</c> says where that knowledge comes
@@ -21,10 +21,11 @@ internal static class AgentScopes
 
     /// <summary>Returns how long a node waits before it asks again for meta-data that it could not read.</summary>
     /// <remarks>
-    /// The first retries are quick, because the meta-data may turn out to ask for unfencing. The node has then not
-    /// unfenced itself, and has no storage until it has restarted
-    /// (a-node-unfences-itself-once-its-agent-gives-meta-data). Its clients have no lease either, so it must find out
-    /// within the lease time for which a peer waits. Later retries are slower, because some agents never answer.
+    /// The first retries are quick, because the meta-data may turn out to ask for unfencing. In that case the node has
+    /// not unfenced itself, and has no storage until it restarts. Its clients have no lease either, so the node must
+    /// find this out within the lease time for which a peer waits (scenario
+    /// <c>a-node-unfences-itself-once-its-agent-gives-meta-data</c>). Later retries are slower, because some agents
+    /// never answer.
     /// </remarks>
     /// <param name="retries">How often the node has retried since it started.</param>
     public static TimeSpan GetRetryDelay(ClusterConfiguration cluster, long retries) => retries < QuickRetryCount
@@ -40,8 +41,8 @@ internal static class AgentScopes
 
     /// <summary>
     /// Returns an agent's abilities, using what the node remembers about unfencing if there are no meta-data. Otherwise
-    /// a node would treat a peer that only lost its storage as off, and not wait for its leases
-    /// (a-node-remembers-that-a-silent-agent-unfences).
+    /// a node would treat a peer that only lost its storage as off, and not wait for that peer's leases to expire
+    /// (scenario <c>a-node-remembers-that-a-silent-agent-unfences</c>).
     /// </summary>
     /// <param name="isReported">
     /// True if <see cref="UnfencingLearned"/> has reported that the agent unfences. That overrules the agent's
@@ -70,8 +71,8 @@ internal static class AgentScopes
     /// </summary>
     /// <param name="running">
     /// The current configuration; null at the node's start. Its devices keep their scope, whatever their meta-data say
-    /// now. Otherwise, if an agent was updated on one node, the next configuration change would alter the scope there
-    /// alone. That node would restart by itself, and be fenced.
+    /// now. Otherwise, if an agent was updated on one node only, the next configuration change would alter the scope on
+    /// that node. It would be the only one to restart, and would be fenced.
     /// </param>
     public static ClusterConfiguration ApplyScopes(
         ClusterConfiguration next, ClusterConfiguration? running, Func<FencingDevice, FenceAbilities> getAbilities)
@@ -105,7 +106,8 @@ internal static class AgentScopes
     {
         if (!level.Devices.Any(device => device.IsHeuristic || device.ScopeSource == ScopeOrigin.MetaData)) return null;
         var switches = level.Switches;
-        // A resource is at risk if it must not run everywhere at once, and no switch of the level cuts it off.
+        // A resource is at risk if it may not run on all nodes at once or is promotable, and if no device of the level
+        // cuts it off.
         var exposed = cluster.Resources.FirstOrDefault(resource =>
             (resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable)
                 && !switches.Any(device => device.Covers(resource)));

@@ -74,7 +74,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
 
     /// <summary>
     /// Whether the agent's own <c>reboot</c> must be used instead of off and then on. For example, the <c>off</c> of
-    /// <c>fence_sbd</c> halts a machine, and its <c>on</c> only clears the slot.
+    /// <c>fence_sbd</c> halts a machine, and its <c>on</c> only clears the poison pill without starting the machine.
     /// </summary>
     private bool NeedsOwnReboot =>
         abilities.SupportsAction("reboot") && !IsFabric && (!CanSwitchOn || RebootsByCycling);
@@ -99,8 +99,8 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
 
     /// <summary>
     /// Returns the step for a call, like <see cref="StepFor"/>. Refuses if the agent asks for unfencing although the
-    /// device is treated as a power switch. This node could then not read the meta-data at its start, and so has not
-    /// unfenced itself.
+    /// device is treated as a power switch. That happens if this node could not read the meta-data at its start, in
+    /// which case it has not unfenced itself.
     /// </summary>
     internal FenceStep GetStepOrRefusal(PowerCall call) =>
         abilities.Unfences && AgentScopes.IsAssumedPowerSwitch(device)
@@ -137,9 +137,14 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
             yield return new("nodename", _parameters["nodename"] ?? node);
         var mappedPlug = _parameters.MappedPlugOf(node);
         if (_parameters.FixedPlug is { } plug && (mappedPlug is null || device.Targets.Count == 1))
-            yield return new(_parameters.PlugParameterNames.First(name => _parameters[name] is not null), plug);
-        else if (_parameters.ChoosePlugParameter(abilities, mappedPlug is not null) is { } name)
+        {
+            var configuredName = _parameters.PlugParameterNames.First(each => _parameters[each] is not null);
+            yield return new(configuredName, plug);
+        }
+        else if (_parameters.ChoosePlugParameter(abilities, isMapped: mappedPlug is not null) is { } name)
+        {
             yield return new(name, mappedPlug ?? node);
+        }
     }
 
     /// <summary>
@@ -174,8 +179,8 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
             return new FenceStep(
                 offAction, IsStateless: !CanReportStatus, ForbidsOn: staysOff || IsFabric || !CanSwitchOn);
 
-        // The remaining action reboots. That would reconnect a storage or network path, so such a path is only switched
-        // off. A real reboot leaves no state to verify, and the node needs no "on" afterwards.
+        // From here on, the action is a reboot. A reboot would reconnect a storage or network path, so such a path is
+        // only switched off. A real reboot leaves no state to verify, and the node needs no "on" afterwards.
         return IsFabric || device.LeavesPower
             ? new FenceStep("off", IsStateless: !CanReportStatus, ForbidsOn: true)
             : new FenceStep(action, IsStateless: true, ForbidsOn: true);

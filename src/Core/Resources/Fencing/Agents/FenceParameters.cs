@@ -69,8 +69,8 @@ public sealed class FenceParameters(FencingDevice device)
     public string? WhyIgnored(string name, string value)
     {
         value = value.TrimEnd('\r', '\n');
-        // A parameter such as password@file gets its value from a file, which is not read here. So it is judged by its
-        // name without the suffix, with "1" in place of the value.
+        // A parameter such as password@file gets its value from a file, which is not read here. So only its name is
+        // checked, without the suffix. The stand-in value "1" is harmless, except that it enables 'help' or 'version'.
         if (ParameterName.IsFromFile(name))
             return IsReadByCluster(ParameterName.ForAgent(name))
                 ? "the cluster itself needs its value; write that into the cluster file"
@@ -185,5 +185,6 @@ public sealed class FenceParameters(FencingDevice device)
     private static bool IsIdentifier(string text) =>
         text != "" && text.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-');
 
+    /// <summary>Converts to lower case, and trims spaces, dashes, underscores and quotes.</summary>
     private static string Normalize(string text) => text.Trim().Trim('-', '_', '"').ToLowerInvariant();
 }

@@ -17,7 +17,7 @@ public static class HostMap
     {
         var entries = new List<(string, string)>();
         var token = new StringBuilder();
-        string? node = null;
+        string? node = null; // The current entry's node name, once its colon or equals sign has been read.
         // The loop runs one position past the end, which acts as a separator and completes the last entry.
         for (var i = 0; i <= text.Length; i++)
         {
@@ -36,7 +36,8 @@ public static class HostMap
             else if (text[i] != '\\') token.Append(text[i]);
             else if (i + 1 < text.Length && text[i + 1] is not ('\n' or '\r'))
             {
-                // Skip the backslash, and keep the character that it escapes.
+                // Skip the backslash, and keep the character that it escapes. A backslash before a line break, or at
+                // the end of the text, is just dropped.
                 i++;
                 token.Append(text[i]);
             }

@@ -19,8 +19,8 @@ internal sealed class DeviceHealthTable(ClusterConfiguration configuration)
     // By device and member: the problem that the last check found. Empty if it found none, and null before any check.
     private readonly string[,] _problems = new string[configuration.Fencing.Count, configuration.Nodes.Count];
 
-    // By device: the members whose reported problem was withdrawn or dates from an earlier configuration, until they
-    // check the device again.
+    // By device: the members whose problem was withdrawn, or dates from an earlier configuration. The next check by
+    // such a member raises DeviceDoubted even if the set of doubters stays the same.
     private readonly NodeSet[] _previousDoubters = new NodeSet[configuration.Fencing.Count];
 
     public IReadOnlyList<DeviceHealth> Health => [.. configuration.Fencing.Select(GetHealth)];
@@ -51,13 +51,17 @@ internal sealed class DeviceHealthTable(ClusterConfiguration configuration)
             _problems[device.Index, checker.Index] = problem;
             if (GetDoubters(device) != doubtersBefore || _previousDoubters[device.Index].Contains(checker))
                 effects.Raise(new DeviceDoubted(device.Index, GetDoubters(device), checker));
-            effects.Raise(new DeviceCheckEnded(deviceId, checker, problem == ""));
+            var works = problem == "";
+            effects.Raise(new DeviceCheckEnded(deviceId, checker, works));
             _previousDoubters[device.Index] -= checker;
-            if (problem == "") _lastSuccessAt[device.Index] = now;
+            if (works) _lastSuccessAt[device.Index] = now;
         }
     }
 
-    /// <summary>Forgets the problems whose text begins with <paramref name="prefix"/>.</summary>
+    /// <summary>
+    /// Forgets the problems whose text begins with <paramref name="prefix"/>. This withdraws reports that a node is
+    /// off, once that node is known to have really been down.
+    /// </summary>
     public void WithdrawProblems(string prefix, Effects effects)
     {
         foreach (var device in configuration.Fencing)

@@ -4,7 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Reports the result of a member's check of a fence device, in which it asked for the state of another node.
+/// Tells the other members the result of the sender's check of a fence device. In a check, a member asks the device for
+/// the power state of other nodes.
 /// </summary>
 /// <param name="Problem">Why the member cannot rely on the device; empty if it can.</param>
 [Wire(17, 0), Since(2)]
@@ -40,8 +41,9 @@ public sealed partial record DeviceTested(
     [Since(FeatureLevel.PlugChecks), Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Asked) : ClientAnswer;
 
 /// <summary>
-/// Asks another member to check the sender's plug during a test of a fence device. A management board may be out of
-/// reach for the node that it belongs to, and only another node would ever use that plug.
+/// Asks another member to check the sender's plug (its outlet on a fence device) during a test of that device. The
+/// sender does not check the plug itself, because a node may be unable to reach its own management board, and only
+/// another node would ever use that plug.
 /// </summary>
 [Wire(17, 1), Since(FeatureLevel.PlugChecks)]
 internal sealed partial record PlugCheckRequest(long Id, [Max(WireBounds.Id)] string Device) : Message

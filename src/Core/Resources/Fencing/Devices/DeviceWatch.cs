@@ -12,8 +12,8 @@ namespace Ocf.Resources;
 /// <remarks>
 /// A node checks all devices when it joins. After that the members take turns, so that a device gets one check per
 /// interval whatever the size of the cluster, and each member eventually verifies that it reaches each device. A device
-/// that fences only remote nodes is checked by the coordinator, to which they are attached, and which keeps the result
-/// to itself.
+/// that fences only remote nodes is checked by the coordinator, to which those nodes are attached. The coordinator does
+/// not send that result to the other members.
 /// <para>
 /// A "plug" is a device's outlet for one node, and a "check" asks one device about several plugs in turn. A "test" is a
 /// check that a client has requested. A node never queries its own plug, so in a test it delegates that to another
@@ -196,6 +196,9 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             var targets = (device.Targets & PresentNodes) - self;
             var fencesMembers = targets.Overlaps(_view.Nodes);
             var isOwnTurn = (round + device.Index) % memberCount == rank;
+
+            // The first round checks every device, and later rounds take turns. A device that fences only remote nodes
+            // is left to the coordinator.
             var isDue = fencesMembers ? !_hasCheckedAllDevices || isOwnTurn : _view.Coordinator == self;
             if (isDue) TryQueryNextPlug(new PlugCheck(device, _rotation.ChoosePlugs(device, targets), _view), effects);
         }
@@ -225,7 +228,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private void OnCheckFinished(Instant now, PlugCheck check, Effects effects)
     {
         var problems = check.FindProblems(PresentNodes, configuration);
-        if (check.Requester is var (requester, id))
+        if (check.Requester is var (requester, id)) // Null unless another member has delegated this check.
         {
             if (_view?.Level >= FeatureLevel.PlugChecks)
                 effects.Send(
@@ -262,6 +265,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             // An empty name selects all devices.
             var isSelected = test.Device == "" || test.Device == device.Id;
             if (!isSelected) continue;
+
+            // Other nodes' plugs are queried only if the device can fence a node that is up.
             // The plugs of present nodes are checked first.
             var others = device.Targets - self;
             NodeId[] targets = others.Overlaps(PresentNodes)
