@@ -9,11 +9,13 @@ namespace Ocf.Resources;
 /// otherwise happen at some later cleanup or reboot, when no operator expects the interruption.
 /// </summary>
 /// <remarks>
-/// A switchover is a move of a database's primary role to another node, which is called the candidate. A group's
-/// "override" holds the operators' decisions about it, and <c>WordOn</c> looks that up.
-/// A move is "open" from its acceptance until it is kept or withdrawn. It is marked in the operator state, so its
-/// outcome depends neither on the client nor on one coordinator. A "permit" is the entry in a database's record that
-/// lets a node be promoted by force, although writes may be lost.
+/// A move is "open" from its acceptance until it is kept or withdrawn. Meanwhile it is marked in the operator state,
+/// so its outcome depends neither on the client nor on one coordinator. The mark is <c>Moving</c> in the group's
+/// <c>GroupOverride</c>, which holds the operators' decisions about the group. <c>WordOn</c> looks that override up.
+/// <para>
+/// A switchover is a move of a database's primary role to another node, the "candidate". A "permit" is the entry in a
+/// database's record that lets a node be promoted by force, although writes may be lost.
+/// </para>
 /// </remarks>
 internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisions, Coordinator coordinator)
 {
@@ -69,7 +71,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
         if (!hasWork || !coordinator.IsStable) return;
         if (view.Current?.Level < FeatureLevel.CheckedMoves || decisions.IsBeingLogged) return;
         var situation = coordinator.BuildSituation(coordinator.Reports);
-        // Queries wait until no move is open. TryConfirm is true once the operator state is committed.
+        // Queries are answered only when no move is open, and the operator state is committed.
         if (decisions.HasOpenMoves) EndOpenMoves(situation, effects);
         else if (decisions.TryConfirm(effects)) AnswerQueries(situation, effects);
     }
@@ -98,8 +100,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     }
 
     /// <summary>
-    /// Withdraws a switchover whose candidate has declined its promotion. The candidate would otherwise be preferred
-    /// again and again, and the cluster would never settle, and have no primary meanwhile.
+    /// Withdraws a switchover whose candidate has declined its promotion. Otherwise the planner would try to promote
+    /// the candidate again and again. The cluster would never settle, and the database would have no primary.
     /// </summary>
     private void WithdrawDeclinedSwitchover(Effects effects)
     {
@@ -112,7 +114,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
             var state = coordinator.Reports.Table[node, database.Index].State;
             if (state == ResourceState.Promoting && !_promotingSwitchovers.Contains(groupOverride))
                 _promotingSwitchovers.Add(groupOverride);
-            // A candidate that was promoting and is merely started again has declined.
+            // The candidate has declined if its state has gone from Promoting back to Started.
             if (state != ResourceState.Started) continue;
             var wasPromoting = _promotingSwitchovers.Remove(groupOverride);
             if (!wasPromoting || !decisions.TryConfirm(effects)) continue;
@@ -134,7 +136,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     {
         // The list is indexed by resource, and is null if there is no database. Record.Forced is the permit.
         var databases = coordinator.PromotionScores.Databases;
-        for (var i = 0; i < databases?.Count; i++)
+        if (databases is null) return;
+        for (var i = 0; i < databases.Count; i++)
         {
             if (databases[i] is not { Record.Forced: { } node } state) continue;
             var id = view.Configuration.Resources[i].Id;

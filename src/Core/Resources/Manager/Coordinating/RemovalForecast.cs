@@ -20,8 +20,8 @@ internal sealed class RemovalForecast(ClusterOverview overview, OperatorDecision
     public void Advance(Effects effects)
     {
         if (_pendingQueries.Count == 0 || overview.CurrentSituation is not { } situation) return;
-        // While the replicated state is disputed, starts are held back, and no other node would seem to run anything
-        // (see the scenario a-removal-right-after-a-boot-is-not-refused).
+        // Wait while the replicated state is disputed. The planner then starts nothing, so the dry run would wrongly
+        // show that no other node can take over (scenario a-removal-right-after-a-boot-is-not-refused).
         if (situation.StateFreshness == StateFreshness.Disputed) return;
         var groups = situation.Configuration.Groups;
         foreach (var query in _pendingQueries.Where(each => situation.Members.Contains(each.Node)))
@@ -39,10 +39,15 @@ internal sealed class RemovalForecast(ClusterOverview overview, OperatorDecision
     /// Whether the group waits for an action, and has either not yet stopped on the node or not yet started in full
     /// elsewhere.
     /// </summary>
-    private bool IsMoving(ResourceGroup group, NodeId node, in Situation situation) =>
-        overview.GetObstacle(group).Kind == ObstacleKind.WaitsForAction
-        && (situation.Table[node, group.Members[0].Index].State != ResourceState.Stopped
-            || situation.HomesOf(group).IsEmpty || situation.Table.RunningOn(group.Members[^1].Index).IsEmpty);
+    private bool IsMoving(ResourceGroup group, NodeId node, in Situation situation)
+    {
+        if (overview.GetObstacle(group).Kind != ObstacleKind.WaitsForAction) return false;
+        // A group's first member is the last to stop, and its last member is the last to start.
+        var isStoppedOnNode = situation.Table[node, group.Members[0].Index].State == ResourceState.Stopped;
+        if (!isStoppedOnNode) return true;
+        // HomesOf returns the nodes on which the group runs or, for a clone with roles, is promoted.
+        return situation.HomesOf(group).IsEmpty || situation.Table.RunningOn(group.Members[^1].Index).IsEmpty;
+    }
 
     /// <summary>
     /// Compares dry runs with and without the node, to find what blocks the removal and which resources would stop
@@ -50,8 +55,11 @@ internal sealed class RemovalForecast(ClusterOverview overview, OperatorDecision
     /// </summary>
     private RemovalForeseen PredictRemoval(RemovalConsidered query, in Situation situation)
     {
+        // A command about a node has one empty subject.
         var withoutNode =
             DryRun.SimulateCommand(situation, decisions.State, OperatorAction.Leave, query.Node, subjects: [""]);
+        // The node cannot be removed if it would only detach, if its leave would end the quorum, or if it would remain
+        // a member, which means that one of its resources cannot be stopped.
         var obstacle = LeaveObstacle.None;
         if (withoutNode.Detached.Contains(query.Node)) obstacle = LeaveObstacle.Unmanaged;
         else if (!withoutNode.KeepsQuorum) obstacle = LeaveObstacle.Quorum;

@@ -4,7 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Routes the members' reports to the coordinator or, on another member that has requested them, to its
+/// Routes the members' reports. The "head" of a view, which is the coordinator if the view has quorum, passes them to
+/// its <c>Coordinator</c>. Any other member has requested them for its clients, and passes them to its
 /// <c>ClusterOverview</c>.
 /// </summary>
 internal sealed class ReportRouter(
@@ -69,6 +70,10 @@ internal sealed class ReportRouter(
         if (report.IsChange && coordinator.Reports.AreComplete) coordinator.InvalidatePlan();
     }
 
+    /// <summary>
+    /// Sends this node's report about itself. The coordinator also gets the confinement report. Any other requester is
+    /// building its overview, and also gets the nodes that reach the witness.
+    /// </summary>
     private void OnMemberReportWanted(NodeId from, MemberReportWanted request, Effects effects)
     {
         if (from == view.Coordinator) coordinator.Confinement.SendReport(effects);
@@ -77,15 +82,14 @@ internal sealed class ReportRouter(
     }
 
     /// <summary>
-    /// Sends a member the nodes that reach the witness. A dry run on that member would otherwise count on a witness
-    /// that is down.
+    /// On the head, sends a member the nodes that reach the witness (the "claimants"). Without them, a dry run on that
+    /// member would count the votes of a witness that is down.
     /// </summary>
     private void SendWitnessClaimants(NodeId to, Effects effects)
     {
-        if (view is { IsHead: true, Current.Level: >= FeatureLevel.SharedClaimants,
-            Quorum.MembersReachingWitness: { } nodes }
-            && view.Configuration.Quorum.Witness is not null)
-            effects.Send(to, new WitnessClaimants(view.Id, nodes));
+        if (view is not { IsHead: true, Current.Level: >= FeatureLevel.SharedClaimants }) return;
+        if (view is not { Quorum.MembersReachingWitness: { } nodes }) return;
+        if (view.Configuration.Quorum.Witness is not null) effects.Send(to, new WitnessClaimants(view.Id, nodes));
     }
 
     /// <summary>

@@ -12,7 +12,8 @@ internal sealed class SurvivalSurvey(
     ManagerView view, Coordinator coordinator, OperatorDecisions decisions, RecoveryReadiness readiness)
 {
     /// <summary>
-    /// The pause for each pair of a node and a resource: about three times what planning takes for one.
+    /// The pause between two steps is this time for each combination of a node and a resource. It is about three times
+    /// what planning needs, so a survey leaves the coordinator idle most of the time.
     /// </summary>
     private const long PauseTicksPerPair = 2 * TimeSpan.TicksPerMicrosecond;
 
@@ -33,6 +34,7 @@ internal sealed class SurvivalSurvey(
             coordinator.PromotionScores.Electable, DoubtfulMembers)
         : null;
 
+    /// <summary>The members with a known fault, such as a full disk, that may make a start fail.</summary>
     private DoubtfulNodes DoubtfulMembers =>
         DoubtfulNodes.Find(view.Configuration, coordinator.Reports.Table, coordinator.Disks.Full);
 
@@ -54,7 +56,8 @@ internal sealed class SurvivalSurvey(
             ScheduleNextStep(effects);
         }
 
-        // Send the first result that the asker lacks. If its copy is of another survey, it lacks all.
+        // Send the first result that the asking member lacks. Known is the number of results that it has copied. If it
+        // copied them from another survey, it lacks all results of this one.
         var firstMissing = query.Survey == _surveyNumber ? query.Known : 0;
         var next = whyUnknown == "" ? _results.ElementAtOrDefault(firstMissing) : null;
         effects.Send(from, new SurvivalReport(query.View, query.Number, _surveyNumber, whyUnknown, next));
@@ -64,9 +67,14 @@ internal sealed class SurvivalSurvey(
     {
         _isTimerSet = false;
         DiscardIfOutdated();
-        if (_remainingSteps?.MoveNext() != true) _remainingSteps = null;
-        else if (_remainingSteps.Current is { } result) _results.Add(result);
-        if (_remainingSteps is not null) ScheduleNextStep(effects);
+        if (_remainingSteps is null || !_remainingSteps.MoveNext())
+        {
+            _remainingSteps = null;
+            return;
+        }
+
+        if (_remainingSteps.Current is { } result) _results.Add(result);
+        ScheduleNextStep(effects);
     }
 
     private IEnumerable<NodeSurvival?> EnumerateSteps(Situation situation) =>
@@ -75,8 +83,8 @@ internal sealed class SurvivalSurvey(
             .SelectMany(loss => loss.Predict());
 
     /// <summary>
-    /// Discards the survey if its inputs have changed. It reads the coordinator's live tables, so it must not continue
-    /// after that.
+    /// Discards the survey if its inputs have changed. The survey reads the coordinator's live tables, so further steps
+    /// would mix old and new inputs.
     /// </summary>
     private void DiscardIfOutdated()
     {
@@ -100,6 +108,7 @@ internal sealed class SurvivalSurvey(
         var lost = plan.Fence | (plan.NotKnownOff - plan.SparedNodes);
         if (!lost.IsEmpty)
             return $"the cluster has yet to recover from the loss of {string.Join(", ", lost.Select(cluster.NameOf))}";
+        // A passing obstacle is a temporary one.
         var group = Array.FindIndex(plan.Obstacles, obstacle => obstacle.IsPassing);
         return group >= 0
             ? $"{cluster.Groups[group].Id} is not at rest: {plan.Obstacles[group].Describe(cluster)}"
@@ -107,7 +116,7 @@ internal sealed class SurvivalSurvey(
     }
 
     /// <summary>The inputs on which a survey depends. They are only compared, to detect a change.</summary>
-    /// <param name="Schedule">Represents the scheduler input from which it was computed.</param>
+    /// <param name="Schedule">Stands for the scheduler's input, from which the schedule was computed.</param>
     private sealed record SurveyInputs(
         ViewId View, QuorumForecast Quorum, ClusterSchedule Schedule, OperatorState Decisions,
         NodeSet Confined, long Readiness, object Electable, DoubtfulNodes DoubtfulMembers);

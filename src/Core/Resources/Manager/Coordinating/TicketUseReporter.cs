@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Evaluates on the coordinator how well this site could serve each arbitrated ticket (a "survey"), and reports that to
-/// the component that leases the tickets. It also has that component release the tickets before the site shuts down.
+/// Evaluates on the coordinator how well this site could serve each arbitrated ticket (a ticket that a site holds by a
+/// lease). One such evaluation is a "survey", and its result goes to the component that leases the tickets. This class
+/// also makes that component release the tickets before the site shuts down.
 /// </summary>
 internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinator)
 {
@@ -18,8 +19,8 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     /// <summary>The delay before a survey. One millisecond is added for each resource.</summary>
     private const int BaseDelayMilliseconds = 250;
 
-    // By ticket: the sum of its resources' fail counts at the last survey, and the number of surveys that have found
-    // that sum grown since the resources last all ran. Each such survey counts as one failed attempt.
+    // By ticket: the sum of its resources' fail counts at the last survey, and the number of failed attempts since all
+    // of its resources last ran. A survey counts one failed attempt if the sum has grown since the previous survey.
     private readonly SortedDictionary<string, (long Sum, int Attempts)> _failures = new(StringComparer.Ordinal);
 
     // The last result, with one element for each ticket. Empty if this node could not evaluate them; null at first.
@@ -70,6 +71,7 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
     public void OnTicketsReleased(SiteClosed closed, Effects effects)
     {
         _releaseFinishedIn = closed.View;
+        // The leave that has waited for the release may proceed now.
         coordinator.DepartureGrants.OnTimer(closed, effects);
     }
 
@@ -82,8 +84,10 @@ internal sealed class TicketUseReporter(ManagerView view, Coordinator coordinato
         var failCountSum = forecast.FailCountSum;
         var previous = _failures.GetValueOrDefault(ticket);
         var newAttempts = failCountSum > previous.Sum ? 1 : 0;
+        // A sum of zero means that there are no failures, for example after a cleanup, so the count starts again.
         var attempts = failCountSum == 0 ? 0 : previous.Attempts + newAttempts;
-        var use = forecast.Evaluate(keepsFailing: attempts > AttemptsPerMember * view.Members.Count);
+        var maxAttempts = AttemptsPerMember * view.Members.Count;
+        var use = forecast.Evaluate(keepsFailing: attempts > maxAttempts);
         _failures[ticket] = (failCountSum, use.IsServing ? 0 : attempts);
         return use;
     }

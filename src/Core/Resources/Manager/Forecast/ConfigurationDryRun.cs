@@ -12,7 +12,7 @@ namespace Ocf.Resources;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ForeseenChange(IReadOnlyList<PlannedAction> Before, IReadOnlyList<PlannedAction> After)
 {
-    /// <summary>The source of <see cref="After"/>; null from the manager of a plug-in.</summary>
+    /// <summary>The dry run that produced <see cref="After"/>; null if a plug-in's manager has predicted it.</summary>
     internal DryRun? Run { get; init; }
 }
 
@@ -59,7 +59,7 @@ internal sealed class ConfigurationDryRun(
 
     /// <summary>
     /// Whether quorum survives the change, by the same rule that decides whether the change must be forced. A change
-    /// that involves a pair, or that leaves the votes as they are, never counts as a loss of quorum.
+    /// that involves a two-node cluster, or that leaves the votes as they are, never counts as a loss of quorum.
     /// </summary>
     private bool KeepsQuorum() => PairRules.ChangeInvolvesPair(_current, next)
         || !VoteChange.IsBetween(_current, next)
@@ -79,7 +79,7 @@ internal sealed class ConfigurationDryRun(
     private List<PlannedAction> StopUsersOfDeleted(Situation settled)
     {
         var table = PlanSimulator.CompletePendingActions(settled);
-        // The users are the resources that stay configured, and depend on a deleted one that the cluster will stop.
+        // The "users" are the resources that stay configured, and need a deleted resource that the cluster will stop.
         // A user with IsPromoted needs that resource only for its promoted role, so it is demoted and not stopped.
         var users = DeletedResources
             .Where(resource => GetManagedNodes(resource).Overlaps(table.RunningOn(resource.Index)))
@@ -93,11 +93,13 @@ internal sealed class ConfigurationDryRun(
             var hosts = isPromoted ? table.In(resource, ResourceState.Promoted) : table.RunningOn(resource);
             foreach (var node in hosts)
             {
-                // Simulate a failure, because nothing else makes the planner demote a resource without stopping it.
+                // Demands is the required recovery. A demotion also needs a fail count, because only a failure makes
+                // the planner demote a resource without stopping it.
                 var status = table[node, resource];
-                table.Set(node, resource, isPromoted
+                var marked = isPromoted
                     ? status with { Demands = OnFail.Demote, FailCount = Math.Max(status.FailCount, 1) }
-                    : status with { Demands = OnFail.Restart });
+                    : status with { Demands = OnFail.Restart };
+                table.Set(node, resource, marked);
             }
         }
 
@@ -128,8 +130,12 @@ internal sealed class ConfigurationDryRun(
     /// resource is matched by its previous id, on the assumption that a probe finds the running instance under the new
     /// id. If the rename requires a restart, the resource counts as new instead.
     /// </summary>
-    private int FindCurrentIndex(Resource resource) => _current.FindResource(
-        RenameDetector.RequiresRestart(resource) ? resource.Id : _previousIds[resource.Id].FirstOrDefault(resource.Id));
+    private int FindCurrentIndex(Resource resource)
+    {
+        if (RenameDetector.RequiresRestart(resource)) return _current.FindResource(resource.Id);
+        var currentId = _previousIds[resource.Id].FirstOrDefault(defaultValue: resource.Id);
+        return _current.FindResource(currentId);
+    }
 
     /// <summary>Returns the members on which the cluster may stop the resource for this change.</summary>
     private NodeSet GetManagedNodes(Resource resource)
@@ -172,14 +178,14 @@ internal sealed class ConfigurationDryRun(
     private Situation BuildNextSituation(ResourceTable table)
     {
         var placement = new PlacementAttributes(next);
-        // A renamed resource inherits the promotion scores that were set under its previous id. For each rename and
-        // node, pair each attribute's name under the old id (First) with its name under the new id (Second), and copy
-        // the attributes that exist.
+        // A renamed resource inherits the promotion scores that were set under its old id. So copy each existing score
+        // attribute from its old name (First) to the corresponding new name (Second).
         var inheritedScores =
             from renamed in _previousIds
             from node in next.Names
-            from names in PromotionScores.GetAttributeNames(node, renamed.First())
-                .Zip(PromotionScores.GetAttributeNames(node, renamed.Key))
+            let oldNames = PromotionScores.GetAttributeNames(node, renamed.First())
+            let newNames = PromotionScores.GetAttributeNames(node, renamed.Key)
+            from names in oldNames.Zip(newNames)
             join attribute in attributes.Changes on names.First equals attribute.Name
             select attribute with { Name = names.Second };
         placement.Apply(attributes with { Changes = [.. attributes.Changes, .. inheritedScores] });
@@ -202,7 +208,8 @@ internal sealed class ConfigurationDryRun(
             PromotionScores = placement.Scores.All, Databases = placement.Scores.Databases,
             Facts = placement.Facts.ByNode,
             FailedBefore = placement.Failures.Bans,
-            // Granted tickets come from the attributes. Arbitrated ones are held by lease, so they are carried over.
+            // Tickets that an operator has granted come from the attributes. Tickets that a site holds by a lease
+            // (arbitrated tickets) do not, so they are carried over.
             Tickets =
                 [.. placement.Tickets.All,
                     .. situation.Tickets.Where(each => _current.FindArbitratedTicket(each.Id) is not null)],

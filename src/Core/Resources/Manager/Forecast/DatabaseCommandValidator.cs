@@ -41,6 +41,10 @@ internal sealed record DatabaseCommandResult(
 /// which it only waits for the standbys to stream. A "copy" is the database's instance on one node. A "place" is a
 /// PostgreSQL version with the paths of its programs and files. <c>Record.Former</c> describes the data from before
 /// the last upgrade, and <c>Record.Restored</c> the last restore that has replaced the data.
+/// <para>
+/// Data is "stranded" if an upgrade has changed the copies' parameters to the new version, but has ended without
+/// creating new data. <c>StrandedDataPlace</c> is then the place of the old data.
+/// </para>
 /// </remarks>
 internal sealed class DatabaseCommandValidator(
     Situation situation, OperatorState decisions, DatabaseCopies copies, DatabaseOrder order)
@@ -82,8 +86,7 @@ internal sealed class DatabaseCommandValidator(
             return new(Next: null, [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
         if (order.Node != "" && !(RequestedNode is { } requestedNode && copies.RunningNodes.Contains(requestedNode)))
             return RefuseWithStatusHint($"no copy runs on '{order.Node}'");
-        // An open procedure normally blocks another. The exception is stranded data: the copies run with the parameters
-        // of an upgrade that has ended without new data, and an undo must be able to repair that.
+        // An open procedure blocks another one, unless data is stranded, which an undo must be able to repair.
         if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open && copies.StrandedDataPlace is null)
         {
             if (IsSameGoal(requested, open.Goal) && !order.IsCheckOnly) return ContinueProcedure(open);
@@ -197,7 +200,8 @@ internal sealed class DatabaseCommandValidator(
     /// <summary>Cancels the open procedure, or cleans up after one that has failed or was cancelled in part.</summary>
     private DatabaseCommandResult PlanCancel()
     {
-        // An undo was cancelled after it had set the old version's parameters, so only those remain to be set back.
+        // UndoneInPart is set if an undo of an upgrade was cancelled after it had set the old version's parameters. The
+        // record needs no change then, and only the parameters must be set back.
         if (copies.UndoneInPart is { } place)
             return new(Next: null, [HarmlessStep($"set {place.Parameters[0]} again")]);
         if (Record.Procedure is { Stage: DatabaseStage.Failed, IsCheckOnly: false } && Primary is not null)
@@ -215,10 +219,16 @@ internal sealed class DatabaseCommandValidator(
             [HarmlessStep($"cancel the {copies.Procedure?.Name}, and keep the data from before it")]);
     }
 
-    /// <summary>Whether only <c>undo-upgrade</c> can make the parameters and the data match again.</summary>
+    /// <summary>
+    /// Whether the procedure has gone too far to be cancelled, so that only <c>undo-upgrade</c> can make the parameters
+    /// and the data match again.
+    /// </summary>
     private bool NeedsUndo(DatabaseProcedure open) => open.Goal switch
     {
+        // An upgrade holds elections back, or has already set the new version's parameters.
         { Task: DatabaseTask.Upgrade, Place: { } place } => open.HoldsElections || copies.IsConfiguredFor(place),
+        // An undo has no previous data on record, or has set the old version's parameters without recording the ones
+        // to which a cancellation could return (Successor).
         { Task: DatabaseTask.Undo, Place: { } place } =>
             Record.Former is not { } previous || (previous.Successor is null && copies.IsConfiguredFor(place)),
         _ => false,
@@ -348,11 +358,13 @@ internal sealed class DatabaseCommandValidator(
         if (given.Version < from.Version)
             return DatabaseCommandResult.Refused($"it runs version {from.Version}, and only 'undo-upgrade' leads back");
         var to = MergePlaces(given, from);
-        // Both versions may share the configuration, but no other path. Each parameter has the form "key=value".
-        var sharedPath = to.Parameters.Intersect(from.Parameters).Select(parameter => parameter.Split('=', 2))
-            .FirstOrDefault(parameter => parameter is [not "config", not ""]);
+        // Both versions may share the configuration directory, but no other path. Each parameter has the form
+        // "key=value", and an empty value is no path.
+        var sharedParameters = to.Parameters.Intersect(from.Parameters).Select(parameter => parameter.Split('=', 2));
+        var sharedPath = sharedParameters.FirstOrDefault(keyAndValue => keyAndValue is [not "config", not ""]);
         if (sharedPath is [var key, _])
             return DatabaseCommandResult.Refused($"the old version keeps its '{key}' for the way back; add {key}=PATH");
+        // The standbys are the other nodes whose copy reports a running server, or runs as a resource.
         var standbyNodes =
             (copies.Nodes - primary).Where(copies.State.IsServerRunning) | (copies.RunningNodes - primary);
         if (WhyNotStreaming(standbyNodes) is { } why) return RefuseWithStatusHint(why);

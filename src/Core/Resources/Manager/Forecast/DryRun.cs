@@ -7,7 +7,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Simulates one command in a running cluster with a <see cref="Forecast"/>, and records the resulting steps, for
-/// previews and checks of commands. Invariant L9 checks that it matches what the command then does.
+/// previews and checks of commands. Test runs check that the prediction matches what the command then does (invariant
+/// L9).
 /// </summary>
 /// <remarks>
 /// Each <c>Simulate…</c> method builds the situation just after its command, and calls <see cref="RunToEnd"/>. The
@@ -112,7 +113,8 @@ internal sealed class DryRun : IForecastLog
     {
         var kind = OperatorActionKind.Of(action);
         var next = CompletePendingActions(situation);
-        // The nodes that are being removed count as in standby without an operator's decision, and must stay so.
+        // The nodes that are being removed count as in standby, and must stay so. They are the standby nodes that no
+        // operator has put in standby or locked (Emptied).
         var draining = situation.Standby - decisions.Emptied;
         foreach (var subject in subjects)
         {
@@ -125,6 +127,7 @@ internal sealed class DryRun : IForecastLog
             PlanSimulator.ApplyDecisions(decisions, next) with { Standby = decisions.Emptied | draining };
         var run = new DryRun(situation, afterCommand);
         if (action == OperatorAction.Leave) run.SimulateLeave(node);
+        // A reload changes no state, so no plan contains it. Add its steps here.
         if (action == OperatorAction.Reload)
             run.Steps.AddRange(
                 from id in subjects
@@ -255,7 +258,8 @@ internal sealed class DryRun : IForecastLog
         }
 
         // Without quorum no coordinator grants a leave. The node stops by itself once it runs nothing.
-        if (After.Leaving.Where(node => !GetActiveGroups(node).Any()) is { IsEmpty: false } drained && !_isQuorate)
+        var drained = After.Leaving.Where(node => !GetActiveGroups(node).Any());
+        if (!drained.IsEmpty && !_isQuorate)
         {
             Add(PreviewStep.StopNode, drained);
             _forecast.SimulateLoss(drained);
@@ -302,6 +306,7 @@ internal sealed class DryRun : IForecastLog
 
     private void Add(PlannedAction action)
     {
+        // Expect only prepares the target of a live migration, and calls no agent.
         if (action.Action == AgentAction.Expect) return;
         Actions.Add(action);
         Steps.Add(PreviewStep.Of(action, Cluster));

@@ -30,13 +30,14 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             // No primary has ever been elected.
             if (State.Record.Primary is not { Node: var lastPrimary })
                 return $"any node may have its newest data, so it waits for {FormatNodes(MissingNodes)}";
+            var lastPrimaryState = copies.GetReportedCopy(lastPrimary).IsIncomplete ? "incomplete" : "missing";
+            var substitutes = MissingNodes - lastPrimary;
+            var substituteText = substitutes.IsEmpty ? "" : $"; {FormatNodes(substitutes)} could stand in for it";
             return $"the copy of the last primary on {NameOf(lastPrimary)} is "
-                + $"{(copies.GetReportedCopy(lastPrimary).IsIncomplete ? "incomplete" : "missing")}, and those that "
+                + $"{lastPrimaryState}, and those that "
                 + $"run may lack "
                 + "acknowledged writes"
-                + ((MissingNodes - lastPrimary).IsEmpty
-                    ? ""
-                    : $"; {FormatNodes(MissingNodes - lastPrimary)} could stand in for it");
+                + substituteText;
         }
     }
 
@@ -106,8 +107,8 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
 
         peers.RemoveAll(report => report.Copy.System != candidate.System);
         // Find the copy with the most WAL, against which the loss is measured. A candidate that was promoted by hand
-        // has the highest timeline, yet lacks what the real primary has written since. So it is compared only with the
-        // copies on timelines that the cluster has assigned.
+        // has the highest timeline, but lacks what the real primary has written since. Such a candidate is compared
+        // only with the copies on timelines that the cluster has assigned.
         var wasPromotedByHand = State.Record.Primary is not null && candidate.Position.Timeline > State.Record.Timeline;
         var newestReport =
             peers.Where(report => !wasPromotedByHand || report.Copy.Position.Timeline <= State.Record.Timeline)
@@ -118,8 +119,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
             return $"lose all writes {unfetchedText} ({NameOf(newestReport.Node)} is on timeline {newest.Timeline}, "
                 + "and no report shows where their histories fork)";
 
-        // Before its promotion the candidate fetches WAL from the running copies whose history continues its own. It
-        // therefore keeps as much of the newest history as the best of those sources has, or else up to the fork.
+        // Before its promotion the candidate fetches WAL from the running copies whose history continues its own (the
+        // sources). So it keeps the newest copy's WAL as far as the best source has it. Without a source, it keeps that
+        // WAL only up to the fork.
         var sources = peers.Where(report => copies.RunningNodes.Contains(report.Node) && report.Copy.IsSource)
             .Where(report => FindCommonWalEnd(candidate, report.Copy) == candidate.Position);
         var keptLsn = sources.Max(report => FindCommonWalEnd(report.Copy, newestReport.Copy)?.Lsn) ?? fork.Lsn;

@@ -10,8 +10,8 @@ namespace Ocf.Resources;
 /// The <see cref="Planner"/> decides, as on a coordinator. Every action and every fencing succeeds, and no time passes.
 /// </summary>
 /// <remarks>
-/// The logic for what a node without quorum stops is duplicated here. Differential tests check that it matches the
-/// running code.
+/// This class duplicates the logic by which a node without quorum stops its resources. Differential tests check that it
+/// matches the real code.
 /// <para>
 /// This folder predicts what the cluster would do, without doing it. <c>PlanSimulator</c> runs the planner repeatedly,
 /// and <c>Forecast</c> applies hypothetical events. <c>DryRun</c>, <c>MoveValidator</c> and <c>SwitchoverValidator</c>
@@ -57,10 +57,12 @@ internal sealed class Forecast(Situation initial)
     {
         var members = _situation.Members - nodes;
         // No time passes, so every absent node counts at once as past its grace period (Missed).
-        var missed = _configuration.AllNodes - (_situation.Members - nodes);
+        var missed = _configuration.AllNodes - members;
         var hadMembers = _situation.Members.Overlaps(nodes);
-        _situation = _situation with { Members = members, Reported = members, Leaving = _situation.Leaving - nodes,
-            Missed = missed };
+        _situation = _situation with
+        {
+            Members = members, Reported = members, Leaving = _situation.Leaving - nodes, Missed = missed,
+        };
         if (hadMembers) _situation = _situation with { Table = PlanSimulator.CompletePendingActions(_situation) };
     }
 
@@ -94,7 +96,7 @@ internal sealed class Forecast(Situation initial)
                 break;
             }
 
-            // Without quorum this point is reached only if the policy ignores quorum. Leases still end.
+            // Without quorum this point is reached only if no-quorum-policy is "ignore". Tickets expire even then.
             if (!isQuorate) ExpireTickets();
             var losses = _situation.Quorate ? FencingNeed.FindLosses(_situation) : default;
             // The nodes that this round removes: the fenced ones or, if there are none, the drained leaving ones.
@@ -157,8 +159,8 @@ internal sealed class Forecast(Situation initial)
 
     /// <summary>
     /// Returns the members that their watchdogs reset. Members get no watchdog lease (<see cref="SelfFencing"/>) if
-    /// they lack quorum, or are one half of a pair. A member with a watchdog then survives only if that is a
-    /// poison-pill device whose disk it can read.
+    /// they lack quorum, or are alone in a two-node cluster. A member with a watchdog then survives only if the
+    /// watchdog is a poison-pill device whose disk the member can read.
     /// </summary>
     private NodeSet FindWatchdogResets(bool isQuorate, RecoveryReadiness readiness)
     {
@@ -199,7 +201,8 @@ internal sealed class Forecast(Situation initial)
         ExpireTickets();
         if (properties.NoQuorumPolicy != NoQuorumPolicy.Fence) return;
         var selfFenced = NodeSet.Empty;
-        // A member can fence itself only with a fencing level in which every device cuts the power.
+        // A member can fence itself only with a fencing level in which every device cuts the power. A device with
+        // LeavesPower cuts only storage or network access.
         foreach (var node in _situation.Members - _situation.Leaving)
             if (_configuration.LevelsOf(node).Any(level => !level.Devices.Any(device => device.LeavesPower)))
                 selfFenced += node;
@@ -213,8 +216,11 @@ internal sealed class Forecast(Situation initial)
     /// </summary>
     private void ExpireTickets()
     {
-        _situation = _situation with { Tickets =
-            [.. _situation.Tickets.Where(each => _configuration.FindArbitratedTicket(each.Id) is null)] };
+        // An arbitrated ticket is one that a site holds by a lease. Only the other tickets remain.
+        _situation = _situation with
+        {
+            Tickets = [.. _situation.Tickets.Where(each => _configuration.FindArbitratedTicket(each.Id) is null)],
+        };
         foreach (var (ticket, resource, isPromotedOnly) in TicketBinding.ListAll(_configuration))
         foreach (var node in _situation.Table.RunningOn(resource.Index))
             StopWithoutCoordinator(

@@ -11,12 +11,14 @@ internal static class MoveValidator
     /// <summary>Returns why the move is refused; null if it is to be tried.</summary>
     public static string? WhyRefused(Situation situation, OperatorState decisions, OperatorRequest move)
     {
+        // The operators' earlier decisions about the group, such as its moves and bans.
         var groupOverride = decisions.WordOn(move.Subject);
         var isAway = move.Action == OperatorAction.Ban;
         // The same move is already open (Moving), because an earlier view has accepted it. It can no longer be refused,
         // only withdrawn.
         if (groupOverride.Moving == move.Node && groupOverride.IsMovingAway == isAway) return null;
-        // A ban on that node already exists. If this command were tried and then withdrawn, that ban would be lost.
+        // Refuse if the group is already banned from the node. Otherwise this command might be tried and fail, and its
+        // withdrawal would remove the earlier ban too.
         if (groupOverride.Banned.Contains(move.Node))
             return $"it is banned from {situation.Configuration.NameOf(move.Node)}; "
                 + $"'ocf resource clear {move.Subject}' ends that";
@@ -43,14 +45,16 @@ internal static class MoveValidator
         if (!settled.IsWanted[group.Index]) return $"it is disabled; start it with 'ocf resource enable {groupId}'";
         if (!settled.IsManaged[group.Index] || cluster.Properties.MaintenanceMode)
             return OperatorCommandForwarder.UnmanagedMessage;
-        if ((hosts & settled.Maintenance) is { IsEmpty: false } inMaintenance && group.CloneOptions is null)
+        // A group that runs on a node in maintenance cannot be stopped there. That does not hold back a clone.
+        var isClone = group.CloneOptions is not null;
+        if ((hosts & settled.Maintenance) is { IsEmpty: false } inMaintenance && !isClone)
             return $"it runs on {cluster.NameOf(inMaintenance.Lowest)}, which is in maintenance";
         var destinations = isAway ? cluster.AllNodes - node : NodeSet.Of(node);
         var bans = ScheduleExplainer.Explain(settled).ExplainBans(group, destinations);
         var banReasons = string.Join("; ", bans);
         if (banReasons != "") return banReasons;
-        if (group.Members.FirstOrDefault(member => !GetNodesWithFailedStop(member).IsEmpty) is { } stuck
-            && group.CloneOptions is null)
+        var stuck = group.Members.FirstOrDefault(member => !GetNodesWithFailedStop(member).IsEmpty);
+        if (stuck is not null && !isClone)
             return $"the stop of {stuck.Id} on {cluster.NameOf(GetNodesWithFailedStop(stuck).Lowest)} has failed; see "
                 + $"'ocf why {groupId}'";
         var destination = isAway ? "another node" : cluster.NameOf(node);

@@ -21,11 +21,14 @@ internal sealed class NodeFailureForecast(
     /// <summary>The promotion score assumed for an electable standby once its primary is lost.</summary>
     private const int ElectedScore = 1000;
 
+    /// <summary>The number of values of <see cref="OutageCause"/>, of which Ticket is the last.</summary>
+    private const int OutageCauseCount = (int)OutageCause.Ticket + 1;
+
     /// <summary>
-    /// The limit on outages with their own diagnosis. Further losses are merged into one outage for each cause, so the
-    /// limit leaves room in the message for one more per <see cref="OutageCause"/>, of which Ticket is the last.
+    /// The limit on outages with their own diagnosis. Further losses are merged into one generic outage for each cause,
+    /// so the limit leaves room in the message for those.
     /// </summary>
-    private const int MaxDistinctOutages = NodeSurvival.MaxOutages - ((int)OutageCause.Ticket + 1);
+    private const int MaxDistinctOutages = NodeSurvival.MaxOutages - OutageCauseCount;
 
     private ClusterConfiguration Cluster => before.Configuration;
 
@@ -33,10 +36,12 @@ internal sealed class NodeFailureForecast(
     public IEnumerable<NodeSurvival?> Predict()
     {
         // Do not count on the witness for the members that reach it but would be refused its vote.
-        var quorum = before.Quorum with { MembersReachingWitness =
-            before.Quorum.MembersReachingWitness - readiness.WithoutVote };
-        var assumed = before with { MayRun = PredictPossibleHosts(), PromotionScores = PredictPromotionScores(),
-            Quorum = quorum };
+        var membersWithWitnessVote = before.Quorum.MembersReachingWitness - readiness.WithoutVote;
+        var quorum = before.Quorum with { MembersReachingWitness = membersWithWitnessVote };
+        var assumed = before with
+        {
+            MayRun = PredictPossibleHosts(), PromotionScores = PredictPromotionScores(), Quorum = quorum,
+        };
         var forecast = new Forecast(assumed) { Readiness = readiness };
         forecast.SimulateLoss(NodeSet.Of(failedNode));
         var after = before;
@@ -126,7 +131,7 @@ internal sealed class NodeFailureForecast(
     /// <summary>
     /// Returns for each resource the lost nodes that may still run it, as <see cref="LostNodeTracker"/> would know them
     /// after the failure: the failed node is excluded where it has reported the resource stopped. Returns null, which
-    /// means any node, if the coordinator itself fails, because its successor does not have its reports.
+    /// means any node, if the coordinator itself fails, because the next coordinator lacks the earlier reports.
     /// </summary>
     private NodeSet[]? PredictPossibleHosts()
     {
@@ -152,6 +157,7 @@ internal sealed class NodeFailureForecast(
     /// </summary>
     private string? FindUncheckedDevice()
     {
+        // For each working level: the id of its first unchecked device, or null if all of its devices are checked.
         var uncheckedByLevel = readiness.GetWorkingLevels(failedNode, before.Members)
             .Select(level => level.Devices.FirstOrDefault(readiness.IsAwaitingFirstCheck)?.Id).ToList();
         var hasFullyCheckedLevel = uncheckedByLevel.Contains(null);

@@ -13,8 +13,9 @@ internal sealed record Diagnosis(OutageCause Cause, string Reason, string Remedy
 }
 
 /// <summary>
-/// Explains the losses that a forecast has found; it does not decide what is lost. Among several causes it names the
-/// first that a recovery would run into. Among several nodes it names one that a command would make available.
+/// Explains why a forecast has found groups "lost": down, or without a primary, after a node fails. It does not decide
+/// what is lost. Among several causes it names the first that a recovery would run into. Among several unavailable
+/// nodes it prefers to name one that an operator's command would make available.
 /// </summary>
 /// <param name="after">The stable situation after the failure.</param>
 /// <param name="isLost">By group: whether it is lost.</param>
@@ -42,7 +43,8 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
             return new(
                 OutageCause.Maintenance, "the cluster is in maintenance mode",
                 $"run '{properties.EndMaintenanceCommand}'");
-        return properties.FencingEnabled && !after.KnownOff.Contains(failedNode) ? DiagnoseFencing(survivors) : null;
+        var cannotBeFenced = properties.FencingEnabled && !after.KnownOff.Contains(failedNode);
+        return cannotBeFenced ? DiagnoseFencing(survivors) : null;
     }
 
     /// <summary>Returns why the group is lost.</summary>
@@ -128,6 +130,7 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     {
         foreach (var resource in group.SiblingsIn(Cluster.Groups).Append(group).Select(each => each.Members[0].Index))
         foreach (var node in after.Table.RunningOn(resource))
+            // A negative score forbids the promotion.
             if (after.GetPromotionScore(resource, node) >= 0)
                 return null;
         return new(
@@ -136,16 +139,19 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     }
 
     /// <summary>
-    /// Explains why no node takes the group. It looks first for a command or a fault on a member that the
-    /// configuration allows, and then at the scheduler's own reasons.
+    /// Explains why no node takes the group. It first checks the members on which the configuration allows the group,
+    /// for an operator's command or a fault that keeps the group away. Then it reports the scheduler's own reasons.
     /// </summary>
     private Diagnosis DiagnosePlacement(ResourceGroup group)
     {
         // The nodes from which the configuration alone does not ban the group, whether or not they are available.
         var allowed = NodeSet.Empty;
         foreach (var node in Cluster.AllNodes - failedNode)
-            if (!Explainer.Schedule.GetBanReasonIfAvailable(group, node).IsConfigured)
-                allowed += node;
+        {
+            var isBannedByConfiguration = Explainer.Schedule.GetBanReasonIfAvailable(group, node).IsConfigured;
+            if (!isBannedByConfiguration) allowed += node;
+        }
+
         foreach (var node in allowed & after.Members)
             if ((DiagnoseOperatorCommands(group, node) ?? DiagnoseNodeFaults(group, node)) is { } found)
                 return found;
@@ -215,8 +221,8 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     }
 
     /// <summary>
-    /// Advises to start the nodes. Nodes that a cluster recovery has declared lost must not start with their old data,
-    /// so they are left out, or are to be replaced if all of the nodes are such.
+    /// Returns the advice to start the nodes. A node that a cluster recovery has declared lost must not start with its
+    /// old data, so it is left out. If all of the nodes were declared lost, the advice is to replace them.
     /// </summary>
     private string DescribeHowToBringBack(NodeSet nodes) => readiness.DeclaredLost.Contains(nodes)
         ? $"replace {FormatNodes(nodes)}, with no data directory from before the recovery"

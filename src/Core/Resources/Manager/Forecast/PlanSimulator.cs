@@ -80,7 +80,8 @@ internal static class PlanSimulator
             Pending = new PendingAction?[situation.Pending.Count], LastTargets = lastTargets, PromotionScores = scores,
             IsRegrouping = false, Orphans = [.. situation.Orphans.Where(each => !each.IsBusy)],
         };
-        // Whether the last plan's schedule has accepted the completed steps, and so has supplied the next actions.
+        // True while the last plan is still being followed. Its schedule has then already put the next actions into
+        // plan.Actions, and no new plan is needed.
         var isOnSchedule = false;
         for (var round = 0; round < MaxRounds; round++)
         {
@@ -97,7 +98,7 @@ internal static class PlanSimulator
             var endedOrphans = PlanOrphanStops(situation, plan);
             situation.PreviousOrder?.RemoveWaitingActions(plan.Actions, isStopping: static _ => false);
             if (plan.Actions.Count == 0 && endedOrphans.Length == 0) break;
-            // The batch limit costs extra rounds, so it is applied only while many rounds are left.
+            // Applying the batch limit costs extra rounds, so stop applying it once half of the rounds are used.
             if (round < MaxRounds / 2) ApplyBatchLimit(situation, plan.Actions);
             if (plan.Actions.Count > 0) onPlanned(situation, plan);
             var done = plan.Actions.ToArray();
@@ -108,6 +109,7 @@ internal static class PlanSimulator
                 if (step.Action == AgentAction.Promote) situation = AdvanceDatabaseRestart(situation, step.Resource);
             }
 
+            // TryAdvance marks the steps as done in the schedule. Orphans are not scheduled, so they need a new plan.
             isOnSchedule = situation.Orphans.Count == 0 && plan.Scheduled?.TryAdvance(done) == true;
             if (endedOrphans.Length > 0)
                 situation = situation with { Orphans = [.. situation.Orphans.Except(endedOrphans)] };
@@ -131,17 +133,18 @@ internal static class PlanSimulator
     }
 
     /// <summary>
-    /// Applies <c>batch-limit</c> (zero for none) if an instance of a unique clone is involved, because only there does
-    /// the limit change which actions happen. While one instance is still stopping, the planner starts another, stopped
-    /// instance in its place. But if the limit delays that start until the first has stopped, no replacement is needed.
-    /// In other cases the limit affects only the timing, and applying it would cost extra rounds.
+    /// Applies <c>batch-limit</c> (zero for none), but only if an instance of a unique clone is involved. Elsewhere the
+    /// limit affects only the timing, and would just cost extra rounds. For a unique clone it changes the actions:
+    /// while instance A is stopping, the planner starts a stopped instance B in its place. If the limit delays that
+    /// start until A has stopped, A is started again instead.
     /// </summary>
     private static void ApplyBatchLimit(in Situation situation, List<PlannedAction> actions)
     {
         var limit = situation.Configuration.Properties.BatchLimit;
         var resources = situation.Configuration.Resources;
         if (limit == 0 || actions.Count <= limit) return;
-        if (actions.TrueForAll(each => resources[each.Resource].Instance is null)) return;
+        var involvesUniqueClone = actions.Exists(each => resources[each.Resource].Instance is not null);
+        if (!involvesUniqueClone) return;
         var batch =
             new ActionLimits(situation.Configuration, situation.Table).PrioritizeStops(actions).GetRange(0, limit);
         actions.RemoveAll(each => !batch.Contains(each));

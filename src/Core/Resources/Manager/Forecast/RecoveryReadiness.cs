@@ -12,9 +12,9 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class RecoveryReadiness(ManagerView view)
 {
-    // The results of the device checks, by device id. Failed holds the members whose last check failed. Unproven holds
-    // the nodes that are not trusted to use the device: all nodes after a new failure, until each passes a check or
-    // Failed becomes empty.
+    // The results of the fence device checks, by device id. Failed holds the members whose last check failed. Unproven
+    // holds the nodes that are not trusted to use the device. A new failure makes all nodes unproven. A node is trusted
+    // again when it passes a check, and all nodes are when Failed becomes empty.
     private readonly SortedDictionary<string, (NodeSet Failed, NodeSet Unproven)> _devices =
         new(StringComparer.Ordinal);
 
@@ -46,10 +46,10 @@ internal sealed class RecoveryReadiness(ManagerView view)
     public NodeSet WithoutVote { get; private set; }
 
     /// <summary>
-    /// The nodes that a recovery has declared lost, and that are not known to be back. With their old data they would
-    /// stand down, or form a second cluster, so no remedy may simply start them. A recovery removes the votes of the
-    /// lost nodes, so a node that has votes again counts as back. That test does not apply to a two-node cluster,
-    /// where the lost node keeps its vote.
+    /// The nodes that a cluster recovery (an operator's command after a permanent loss of quorum) has declared lost,
+    /// and that are not known to be back. With their old data they would stand down, or form a second cluster, so no
+    /// remedy may simply start them. A recovery removes the votes of the lost nodes, so a node that has votes again
+    /// counts as back. That test does not apply to a two-node cluster, where the lost node keeps its vote.
     /// </summary>
     public NodeSet DeclaredLost => (_declaredLost & view.Configuration.MemberNodes)
         .Where(node => PairRules.RecoveryKeepsVotes(view.Configuration) || HasNoVotes(node));
@@ -162,7 +162,9 @@ internal sealed class RecoveryReadiness(ManagerView view)
         return !users.IsEmpty;
     }
 
-    /// <summary>Whether the device can be checked (a plain watchdog cannot), and no member has done so yet.</summary>
+    /// <summary>
+    /// Whether no member has checked the device yet. Only a shared device is checked; a node's own watchdog is not.
+    /// </summary>
     public bool IsAwaitingFirstCheck(FencingDevice device) => device.IsShared && !_devices.ContainsKey(device.Id);
 
     private void OnReport(NodeId from, ReadinessReport report)
@@ -176,7 +178,7 @@ internal sealed class RecoveryReadiness(ManagerView view)
 
     /// <summary>
     /// Records a device check. Members check in turn, so after a device has died, most members' last check would still
-    /// be a good one for many minutes. A failure on a member that had none therefore voids the good results of all.
+    /// be a success for many minutes. So when a member's check fails for the first time, no node is trusted any more.
     /// </summary>
     private void OnDeviceChecked(DeviceCheckEnded check)
     {

@@ -135,7 +135,8 @@ internal sealed class SwitchoverValidator(
         var after = Simulate(node).After;
         if (MoveValidator.WhyNotMoved(after, groupId, node, isAway: false) is { } why) return why;
         if (action == OperatorAction.ForcePromote || !after.Quorate) return null;
-        // A switchover leaves no preference behind, so check that the node keeps the role without one.
+        // A finished switchover leaves no preferred node behind. So simulate again with the decisions from before the
+        // command, and check that the node keeps the role.
         var later = WithDatabaseState(
             PlanSimulator.ApplyDecisions(decisions, after), state => GetStateAfterSwitchover(state, node));
         if (DryRun.SimulateSituation(later).After.HomesOf(_group).Contains(node)) return null;
@@ -154,7 +155,7 @@ internal sealed class SwitchoverValidator(
         if (state.ServingPrimary is not { } previous) return state;
         var asStandby =
             previous with { Copy = previous.Copy with { Server = ServerState.Standby, IsStreaming = true } };
-        // The sync rule lists the standbys whose flush a commit awaits. There the old primary replaces the new one.
+        // The sync rule lists the standbys for which a commit waits. In that list, the old primary replaces the new.
         var otherAwaited = state.Record.Rule.Awaited.Where(copy => copy.Node != primary);
         return state.With(asStandby) with
         {

@@ -10,6 +10,7 @@ namespace Ocf.Resources;
 /// <remarks>
 /// An arbitrated ticket is one that an arbiter leases to one site at a time. The result, a <see cref="TicketUse"/>,
 /// tells how many resources would be missing here (the shortfall), and whether the ticket may move to a better site.
+/// The ticket is "pinned" if it must stay at this site, however badly the site serves it.
 /// </remarks>
 /// <param name="plan">The plan that was made from <c>situation</c>.</param>
 internal sealed class TicketForecast(string ticket, Situation situation, Plan plan)
@@ -55,7 +56,8 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
     {
         var missingNow = FindMissing(situation.Table);
         var isServing = !missingNow.Exists(IsEnabled);
-        // What would be missing if this site held all arbitrated tickets, since a resource may need two of them.
+        // If the site does not serve the ticket now, predict what would be missing if it held all arbitrated tickets.
+        // All are assumed, because a resource may need two tickets.
         var missing =
             isServing ? missingNow : PredictMissing(situation, Cluster.ArbitratedTickets.Select(each => each.Id));
 
@@ -73,8 +75,8 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         // The ticket may move away only if this site holds it, does not serve it, and has not pinned it.
         var mayMove = !isServing && !IsPinned && situation.Tickets.Any(each => each.Id == ticket);
 
-        // The prediction assumes that each start succeeds. If it therefore finds every enabled resource running,
-        // although one keeps failing in fact, add that resource to the shortfall.
+        // The prediction assumes that each start succeeds, so it may find every enabled resource running although one
+        // keeps failing in reality. Add that resource to the shortfall.
         if (!missing.Exists(IsEnabled) && keepsFailing && missingNow.Find(IsEnabled) is { } failing)
             return new TicketUse(ticket, missing.Count + 1, failing.Resource.Id, MayMove: mayMove);
 
@@ -89,14 +91,15 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         binding.Resource.Instance?.Owner.Id ?? binding.Resource.Id;
 
     /// <summary>
-    /// Returns the number of missing resources, or <c>Unusable</c> if all are missing. A resource that runs but is not
-    /// promoted counts as missing. Unless the ticket is pinned, such a resource keeps the site usable as a last resort,
-    /// because its agent may report a promotion score only once the site has the ticket.
+    /// Returns the number of missing resources, or <c>Unusable</c> if all are missing. There is one exception. A
+    /// resource that runs but is not promoted counts as missing, but its agent may report a promotion score only once
+    /// the site has the ticket. So unless the ticket is pinned, such a resource keeps the site usable as a last resort.
     /// </summary>
     private int GetShortfall(List<TicketBinding> missing)
     {
         var areAllMissing = missing.Count > 0 && missing.Count == _bindings.DistinctBy(GetResourceOrCloneId).Count();
         var isUnusable = areAllMissing && (IsPinned || !missing.Exists(HasRunningInstance));
+        // Unusable is the largest value, so a real count is capped just below it.
         return isUnusable ? TicketUse.Unusable : Math.Min(missing.Count, TicketUse.Unusable - 1);
     }
 

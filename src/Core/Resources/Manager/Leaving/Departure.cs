@@ -57,7 +57,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     // Whether this node has had quorum at any time in this incarnation.
     private bool _hadQuorum;
 
-    // Whether the node may end with everything stopped.
+    // Whether the process may end without detaching: the coordinator has granted the leave, or the node leaves alone
+    // and has stopped everything.
     private bool _mayEndStopped;
 
     // Whether the coordinator has allowed the node to end with resources running.
@@ -85,7 +86,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     /// </summary>
     public bool Restarts { get; set; }
 
-    /// <inheritdoc cref="Nodes.Departing.AwaitsSpace"/>
+    /// <summary>Whether the node leaves for lack of disk space, and restarts once there is space.</summary>
     public bool AwaitsSpace { get; set; }
 
     /// <summary>
@@ -94,9 +95,9 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     public bool IsDetaching => _awaitsProbes || (_leavesResourcesRunning && !IsDetached);
 
     /// <summary>
-    /// Whether the node is ready to exit with its resources running. The danger is that a later quorum, unaware of the
-    /// detach, counts this node as off and starts those resources a second time. That cannot happen if a majority has
-    /// stored the detach, or if such a quorum would first have a device fence this node.
+    /// Whether the node is ready to exit with its resources running. The danger is that a later quorum does not know of
+    /// the detach, counts this node as off, and starts those resources a second time. There are two safe cases: a
+    /// majority has stored the detach, or the later quorum would first have a fence device power this node off.
     /// </summary>
     public bool IsDetached
     {
@@ -105,7 +106,8 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             if (!_leavesResourcesRunning) return false;
             if (IsKnownToMajority) return true;
             if (MayBeAssumedOff) return false;
-            // A device would fence this node, so it is enough that the members know, or that there is no quorum.
+            // A later quorum would fence this node. So it is enough that the current members have stored the detach,
+            // or that the view has no quorum.
             return IsDetachStoredInView || view.LastQuorumDecision is { Quorate: false };
         }
     }
@@ -136,7 +138,10 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
     private bool MayBeAssumedOff => MayHaveStartedWatchdog
         || view.Configuration.Properties is not { FencingEnabled: true, StartupFencing: true };
 
-    /// <summary>A plain watchdog starts with the first quorum. That of a poison pill does not wait for one.</summary>
+    /// <summary>
+    /// Whether this node's watchdog may be running. A plain watchdog starts when the node first has quorum. The
+    /// watchdog of a poison-pill device starts without waiting for quorum.
+    /// </summary>
     private bool MayHaveStartedWatchdog =>
         view.Configuration.FindWatchdog(view.Self) is { } watchdog && (_hadQuorum || watchdog.IsPoisonPill);
 

@@ -155,13 +155,14 @@ internal sealed class DepartureGrants(
     {
         // The other members that have no permission to go yet.
         var remaining = view.Members - _drained.Granted - _detached.Granted - node;
-        // Wait for detaching nodes: they need a majority to store their detach, and the last node of a pair is none.
+        // Wait for the nodes that are detaching, because they need a majority to store their detach. In a two-node
+        // cluster, one node alone is no majority.
         var awaited = reports.Detaching & remaining;
         if (MustWaitForReturn(node, remaining, effects) is { } mustWait) return mustWait;
 
-        // Count no drained member as staying, so that all of them go together. Otherwise the first ones could be back
-        // before the last have gone, and would have to leave again for their watchdogs
-        // (scenario a-restart-of-most-watchdog-nodes-ends).
+        // Count no drained member as staying, so that all drained members go together. Otherwise the first to go could
+        // be back before the last has gone. They would then lose quorum, and have to leave again before their watchdogs
+        // reset them (scenario a-restart-of-most-watchdog-nodes-ends).
         var staying = (remaining - _drained.Detected) & view.Configuration.MemberNodes;
         var voteRecipients = staying - reports.Leaving - _warned;
         if (_handover.MustDelayLeave(staying, voteRecipients, effects)) return true;
@@ -199,7 +200,8 @@ internal sealed class DepartureGrants(
         var isReturning = returning.Contains(node);
         // A returning node goes at once if the others keep the quorum.
         if (isReturning && HasQuorum(remaining & view.Configuration.MemberNodes)) return false;
-        // Otherwise it waits until the returning nodes that have already gone are back. Any other node waits for all.
+        // Otherwise a returning node waits until the returning nodes that have already gone are back. A node that does
+        // not return waits for all returning nodes.
         var awaited = isReturning ? returning - remaining - node : returning;
         return TryWaitFor(awaited, effects) ? true : null;
 
@@ -234,8 +236,9 @@ internal sealed class DepartureGrants(
     }
 
     /// <summary>
-    /// Whether the wait should continue because something is in progress. Any action counts, since a stop on one node
-    /// may wait for an action on another, and each has a timeout.
+    /// Whether the wait for the nodes should continue: one of them is already drained or detached, or an action is in
+    /// progress. An action on any node counts, because a stop on one node may wait for an action on another. Every
+    /// action has a timeout, so the wait still ends.
     /// </summary>
     private bool IsProgressing(NodeSet nodes)
     {

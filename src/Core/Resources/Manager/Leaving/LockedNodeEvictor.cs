@@ -4,8 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// On the coordinator, asks each locked member to leave once it runs nothing (paper 4.2.3; the lock of SA Forum's CLM).
-/// A member stays, as in standby, while the others need its vote: without quorum no operator could unlock it.
+/// On the coordinator, asks each member that an operator has locked to leave once it runs nothing (paper 4.2.3). A
+/// locked member stays, as in standby, while the others need its vote: without quorum no operator could unlock it.
 /// </summary>
 /// <remarks>
 /// A locked node that starts is allowed to join, and is then asked to leave again. A node that was kept out could not
@@ -35,11 +35,11 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
     }
 
     /// <summary>
-    /// Asks a drained locked member to leave, after a roll call has shown that the rest keep their quorum. The first
-    /// call starts the roll call, and a later one evaluates the replies. A leave cannot be undone, so it is decided as
-    /// late as possible, and only for a lock that is known to be committed (scenario
-    /// <c>a-locked-node-leaves-only-when-it-runs-nothing</c>). The roll call is needed because the view does not show
-    /// which votes will remain (scenario <c>a-lock-does-not-count-on-a-member-that-has-just-died</c>).
+    /// Asks a locked member that runs nothing to leave, if the other members keep their quorum. The view may still list
+    /// a member that has just died, so the coordinator first holds a roll call: it asks the other members whether they
+    /// stay (scenario <c>a-lock-does-not-count-on-a-member-that-has-just-died</c>). The first call of this method
+    /// starts the roll call, and later calls evaluate the replies. A leave cannot be undone, so the lock must be
+    /// committed first (scenario <c>a-locked-node-leaves-only-when-it-runs-nothing</c>).
     /// </summary>
     public void OnDrained(NodeId node, Effects effects)
     {
@@ -71,6 +71,7 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
         if (input.Event is RollCallOver over && over.Number == _rollCallNumber) _rollCallReplies = null;
         if (input.Event is MemberStays stays && stays.Number == _rollCallNumber
             && view.IsReportFor(input.From, stays.View))
+            // If no roll call is open, the set is null and stays null.
             _rollCallReplies += input.From;
         return _rollCallReplies != before;
     }

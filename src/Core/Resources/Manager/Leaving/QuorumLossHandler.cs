@@ -34,6 +34,7 @@ internal sealed class QuorumLossHandler(ManagerView view)
     public void OnQuorumDecided(Effects effects)
     {
         Invariant.That(view.Current is not null);
+        // The quorum is not decided yet, so wait for the final decision.
         if (view.LastQuorumDecision is { IsPending: true }) return;
         if (_wasQuorate && !view.IsQuorate && IsFencePolicyActive)
         {
@@ -56,7 +57,8 @@ internal sealed class QuorumLossHandler(ManagerView view)
             .Where(each => each.Devices.All(device => device is { IsWatchdog: false, Cuts: FencingScope.Power }))
             .ElementAtOrDefault(due.Attempt);
         if (level is null) return;
-        // Skip the heuristics: they protect healthy peers from a node like this one, and must not block self-fencing.
+        // Call only the level's power switches, and skip its heuristics. Heuristics keep a node like this one from
+        // fencing healthy peers, and must not keep it from fencing itself.
         foreach (var device in level.Switches)
             effects.Ask(
                 new PowerCall(due.Loss, device, view.Self, PowerAction.Off, device.Timeout),

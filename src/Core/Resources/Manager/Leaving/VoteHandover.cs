@@ -4,8 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Holds leaving members back, in one view, until the staying members have the deciding vote (paper 4.2.4). Otherwise
-/// the staying members would lose their quorum when the tie-breaking node leaves, or if a witness fails just then
+/// Holds leaving members back, in one view, until the deciding vote has been handed over to the staying members (paper
+/// 4.2.4). The deciding vote is the one that breaks a tie between two halves. Without the handover, the staying members
+/// would lose their quorum when the tie-breaking node leaves, or if a witness fails just then
 /// (scenario <c>a-planned-reboot-of-the-tie-breaker-stops-no-service</c>).
 /// </summary>
 internal sealed class VoteHandover(ManagerView view)
@@ -25,13 +26,15 @@ internal sealed class VoteHandover(ManagerView view)
     /// <param name="recipients">The members of the next view that are not leaving too.</param>
     public bool MustDelayLeave(NodeSet remaining, NodeSet recipients, Effects effects)
     {
+        // Delay nothing after the timeout, or if there is no quorum to keep, or no special quorum rules apply.
         if (_isOverdue || view is not { LastQuorumDecision.Quorate: true, Quorum.Rules: { } rules }) return false;
         if (_isInProgress) return true;
         if (remaining.Contains(view.Members & view.Configuration.MemberNodes)) return false; // Only remote nodes leave.
         if (recipients == _recipients) return false; // This handover has been tried already.
-        if (rules.PredictNextRuling(remaining).Outcome == QuorumOutcome.Won || !rules.CanHandOverTo(recipients))
-            return false;
-        if (_recipients.IsEmpty) effects.After(Timeout, new HandoverOverdue(view.Id));
+        var keepsQuorumWithoutHandover = rules.PredictNextRuling(remaining).Outcome == QuorumOutcome.Won;
+        if (keepsQuorumWithoutHandover || !rules.CanHandOverTo(recipients)) return false;
+        var isFirstHandover = _recipients.IsEmpty; // One timeout covers all handovers of the view.
+        if (isFirstHandover) effects.After(Timeout, new HandoverOverdue(view.Id));
         _recipients = recipients;
         effects.Raise(new HandoverWanted(view.Id, recipients));
         _isInProgress = true;
