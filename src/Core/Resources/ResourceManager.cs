@@ -12,8 +12,8 @@ namespace Ocf.Resources;
 /// each input to one of them, and offers the manager's state through <see cref="IManager"/>.
 /// </summary>
 /// <remarks>
-/// The status has no kind of its own, because a message's family selects its receiver, and the status requests were
-/// released in this family. The status reads the manager; the manager knows nothing of the status.
+/// The status component has no kind of its own, because a message's family selects its receiver, and the status
+/// requests were released in this family. The status component reads the manager, which knows nothing of it.
 /// <para>
 /// This folder holds all that concerns resources. <c>Manager</c> and <c>Planning</c> decide, <c>Instantiation</c> runs
 /// the agents, and <c>Fencing</c> isolates lost nodes.
@@ -44,6 +44,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
             ProbesBegun.Wire, FindingsReport.Wire, PreviewStop.Wire, OrderDatabase.Wire,
         ],
         Records = [OperatorRecord.Wire, SeenRecord.Wire],
+        // The events that the components receive.
         Hears =
         [
             typeof(VoteOutlookChanged), typeof(NodesDismissed), typeof(RemovalConsidered), typeof(RemovalLeaveWanted),
@@ -58,6 +59,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
             typeof(StateBehind), typeof(RivalsChanged), typeof(DiskMeasured), typeof(HandoverDone), typeof(SiteClosed),
             typeof(StartsHeld),
         ],
+        // The events that they raise for other components.
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
@@ -65,10 +67,12 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
             typeof(HandoverWanted), typeof(RemovalLeaveEnded), typeof(RemovalForeseen),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
+        // The events that they raise only for observers, such as logs and checkers.
         Tells =
         [
             typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken), typeof(LockObeyed),
         ],
+        // The events that a local client may send to them.
         Commands =
         [
             typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted), typeof(DiskMeasured),
@@ -100,6 +104,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
 
     IEnumerable<Finding> IFindingSource.Findings => _manager.Findings;
 
+    /// <summary>The nodes that must run no resources, because they are in standby or locked.</summary>
     public NodeSet Standby => Decisions.Emptied;
 
     public NodeSet Maintenance => _manager.NodesInMaintenance;
@@ -184,6 +189,7 @@ public sealed class ResourceManager : IManager, IPlanningManager, IDescribed, IF
         Overview.CurrentSituation is { } situation ? DryRun.SimulateFencing(situation, node).Actions : null;
 
     /// <summary>Predicts what a change to the configuration <paramref name="next"/> would cause.</summary>
+    /// <remarks><paramref name="said"/> has the current attributes, and the date is in seconds since 1970.</remarks>
     public ForeseenChange? Foresee(
         ClusterConfiguration next, AttributesChanged said, long date, IReadOnlyList<string> toStop) =>
         Overview.CurrentSituation is { } situation

@@ -54,8 +54,8 @@ internal sealed class OrphanStopPlanner
     /// <summary>Whether no orphan is left for the cluster to stop.</summary>
     public bool IsSettled => _orphansToStop.Length == 0;
 
-    /// <remarks><c>Status.Fences</c> is true if the orphan's policy for a failed stop is to fence.</remarks>
     /// <summary>Returns the orphans whose stop has failed and whose node must therefore be fenced.</summary>
+    /// <remarks><c>Status.Fences</c> says whether the node is to be fenced if the orphan's stop fails.</remarks>
     public static IEnumerable<Orphan> FindOrphansRequiringFencing(in Situation situation) =>
         situation.Orphans.Count == 0
             ? []

@@ -35,6 +35,9 @@ internal sealed class ScheduleExecutor
     /// <summary>How many steps beyond the action limit the first window of a queue has.</summary>
     private const int InitialSpareSteps = 4;
 
+    /// <summary>The queue number of the steps that are not queued by node, and so are always checked.</summary>
+    private const int NotQueued = 0;
+
     private readonly Plan _plan;
     private readonly SchedulerModel _model;
     private readonly StepGuard _stepGuard;
@@ -45,8 +48,9 @@ internal sealed class ScheduleExecutor
     private readonly Predicate<PlannedAction> _isUnderWay;
     private readonly Predicate<PlannedAction> _mustWait;
 
-    // Resources are related if constraints connect them. Each set of related resources has one entry, at its lowest
-    // resource index. The entry is true if an action is under way that the schedule does not contain.
+    // Resources are related if constraints connect them, and a set of related resources is called a component. Each
+    // component has one entry, at its lowest resource index. The entry is true if an action is under way that the
+    // schedule does not contain.
     private readonly bool[] _hasUnscheduledAction;
 
     // Indexed in the same way: how many copies of the related resources have yet to be probed.
@@ -98,8 +102,7 @@ internal sealed class ScheduleExecutor
             _schedule = ClusterSchedule.Create(input);
             _steps.Load(_schedule.Steps);
         }
-        // Queue 0 has no window, so putting every step there switches queueing off.
-        _steps.Reopen(UsesQueues() ? GetQueueNumber : static _ => 0);
+        _steps.Reopen(UsesQueues() ? GetQueueNumber : static _ => NotQueued);
         MarkUnscheduledActions();
         Array.Clear(_unprobedCounts);
         for (var i = 0; i < _unprobedCounts.Length; i++)
@@ -199,6 +202,7 @@ internal sealed class ScheduleExecutor
         // The probes have ended, so the first placements can now be made final.
         if (_awaitsProbes && !LastTargets.AreProvisional(_situation)) return false;
         if (PlacementLock.MustWaitForLock(_model.GroupOf(resource), _situation)) return false;
+        // The instances of a clone migrate one at a time, which the schedule does not express.
         if (LiveMigration.IsMigratableClone(resource, _situation)) return false;
         // For an instance of a unique clone, the node may now be full for the other instances, or have room again.
         if (_model.GroupOf(resource).Instance is not null) return false;
@@ -281,20 +285,20 @@ internal sealed class ScheduleExecutor
         && !Array.Exists(Schedule.Steps, step => step.Action == AgentAction.Promote));
 
     /// <summary>
-    /// Returns the number of the step's queue. Zero means not queued: the step has its own limit or urgency, or another
-    /// step must know of it.
+    /// Returns the number of the step's queue. A step is <see cref="NotQueued"/> if it has its own limit or urgency, or
+    /// if another step must know of it.
     /// </summary>
     private int GetQueueNumber(PlannedAction step)
     {
         var group = _model.GroupOf(step.Resource);
         var isStop = step.Action == AgentAction.Stop;
-        if (group.CloneOptions is not null) return 0;
+        if (group.CloneOptions is not null) return NotQueued;
         var isQueueable = isStop ? !_model.Restarts.HasPrerequisites(group) : step.Action == AgentAction.Start;
-        if (!isQueueable) return 0;
+        if (!isQueueable) return NotQueued;
         foreach (var member in group.Members)
             // AtOnce limits how many actions of this class run at once on a node; zero means no such limit.
             if (member.Process.AtOnce > 0 || _situation.Table[step.Node, member.Index].FailCount > 0)
-                return 0;
+                return NotQueued;
         // Each node has two queues: one for starts and one for stops.
         return 1 + 2 * step.Node.Index + (isStop ? 1 : 0);
     }

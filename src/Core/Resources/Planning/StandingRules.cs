@@ -103,8 +103,8 @@ internal static class StandingRules
         && !(IsKnownToHaveRun(node, situation) && IsSelfFencing(node, situation.Configuration));
 
     /// <summary>
-    /// Whether the node has a watchdog, and no fence device other than a plain watchdog. Every other device, including
-    /// a poison pill, counts as shared.
+    /// Whether the node has a watchdog, and no fence device other than a plain watchdog. <c>IsShared</c> is true for
+    /// every other kind of device, including a poison pill.
     /// </summary>
     private static bool IsSelfFencing(NodeId node, ClusterConfiguration cluster) =>
         cluster.FindWatchdog(node) is not null
@@ -115,6 +115,7 @@ internal static class StandingRules
     {
         var cluster = situation.Configuration;
         if (!PairRules.RemoteNodesFollowWinner(cluster) || !cluster.RemoteNodes.Contains(node)) return false;
+        // The peer holds the remote node up only if the peer itself is really going to be fenced.
         foreach (var peer in PairRules.FindUnfencedPeer(cluster, situation.Members, situation.KnownOff))
             if (IsKnownToHaveRun(peer, situation) && !IsSpared(peer, situation)
                 && !IsPostponedByMaintenance(peer, situation))

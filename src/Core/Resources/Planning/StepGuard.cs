@@ -108,7 +108,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
                 TryReserveInstance(resource, node, maxInstances: 1, GetPossibleMigrationSources(resource)),
             _ => false,
         };
-        if (isAllowed && action is AgentAction.Start or AgentAction.Expect) _capacity.Reserve(definition, node);
+        var occupiesCapacity = action is AgentAction.Start or AgentAction.Expect;
+        if (isAllowed && occupiesCapacity) _capacity.Reserve(definition, node);
         if (isAllowed) Orders.RecordAdmittedStep(step);
         return isAllowed;
     }
@@ -217,6 +218,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         }
         else if (maxInstances > 1)
         {
+            // Remember the node for the rest of the batch. Only a clone can have several such steps in one batch.
             _admitted ??= new NodeSet[2 * _blockingLostNodes.Length];
             _admitted[admittedIndex] += node;
         }

@@ -15,6 +15,12 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class StepTracker(SchedulerModel model)
 {
+    /// <summary>The queue number of a probe or a pseudo-action, which is never sent and so is in no queue.</summary>
+    private const int NoQueue = -1;
+
+    /// <summary>The number of the queue that has no window: all of its steps are always returned.</summary>
+    private const int UnlimitedQueue = 0;
+
     // By action and resource: where such a step is still to be done.
     private readonly NodeSet[,] _open = new NodeSet[(int)AgentAction.Expect + 1, model.ComponentByResource.Length];
 
@@ -70,7 +76,7 @@ internal sealed class StepTracker(SchedulerModel model)
         {
             step.PendingPredecessors = step.After.Length;
             var isNeverSent = step.Resource < 0 || step.Action == AgentAction.Monitor;
-            step.Queue = isNeverSent ? -1 : getQueue(step.Planned);
+            step.Queue = isNeverSent ? NoQueue : getQueue(step.Planned);
             while (_queues.Count <= step.Queue) _queues.Add([]);
             // The same action for the same resource and node is counted once.
             if (step.Resource < 0 || IsOpen(step)) continue;
@@ -119,7 +125,7 @@ internal sealed class StepTracker(SchedulerModel model)
             var isMatchingReadyStep =
                 _steps[i].Action == action && _steps[i].Node == node && _steps[i].PendingPredecessors == 0;
             if (!isMatchingReadyStep) continue;
-            if (_steps[i].Queue >= 0) _queues[_steps[i].Queue].Remove(i);
+            if (_steps[i].Queue > NoQueue) _queues[_steps[i].Queue].Remove(i);
             _finished.Push(i);
         }
 
@@ -138,9 +144,9 @@ internal sealed class StepTracker(SchedulerModel model)
         _readyBuffer.Clear();
         for (var queue = 0; queue < _queues.Count; queue++)
         {
-            for (var i = 0; i < _queues[queue].Count && (queue == 0 || i < window); i++)
+            for (var i = 0; i < _queues[queue].Count && (queue == UnlimitedQueue || i < window); i++)
                 _readyBuffer.Add(_queues[queue][i]);
-            hasMore |= queue > 0 && _queues[queue].Count > window;
+            hasMore |= queue != UnlimitedQueue && _queues[queue].Count > window;
         }
 
         _readyBuffer.Sort();
@@ -152,7 +158,7 @@ internal sealed class StepTracker(SchedulerModel model)
     public IEnumerable<PlannedAction> GetQueuedSteps(int resource)
     {
         for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].Previous)
-            if (_steps[i] is { PendingPredecessors: 0, Queue: > 0 } step && IsOpen(step))
+            if (_steps[i] is { PendingPredecessors: 0, Queue: > UnlimitedQueue } step && IsOpen(step))
                 yield return step.Planned;
     }
 
@@ -191,7 +197,7 @@ internal sealed class StepTracker(SchedulerModel model)
         {
             _finished.Push(index);
         }
-        else if (_steps[index].Queue >= 0)
+        else if (_steps[index].Queue > NoQueue)
         {
             var queue = _queues[_steps[index].Queue];
             // For a missing element, BinarySearch returns the complement of the position that keeps the list sorted.

@@ -19,7 +19,8 @@ internal readonly record struct ScheduledStep(int Resource, NodeId Node, AgentAc
 /// <remarks>
 /// This folder computes the schedule of a running cluster. <c>ClusterSchedule</c> runs placement and ordering. If a
 /// wanted role stays down, <c>PlacementOptimizer</c> tries a <c>PlacementSearch</c>. <c>MigrationDeadlock</c> and
-/// <c>PromotionLoopGuard</c> find moves that could never begin or would undo themselves.
+/// <c>PromotionLoopGuard</c> find moves that could never begin or would undo themselves. A role is a resource, either
+/// in any role or only as the promoted instance (<see cref="ResourceRole"/>).
 /// </remarks>
 internal sealed class ClusterSchedule
 {
@@ -193,14 +194,15 @@ internal sealed class ClusterSchedule
     {
         var banReason = default(Reason);
         // Check the enabled members, or the first one if none is enabled. Skip a member that will run on the node.
-        foreach (var member in group.Members.Take(Math.Max(1, Input.Groups[group.Index].EnabledMembers)))
+        var checkedMemberCount = Math.Max(1, Input.Groups[group.Index].EnabledMembers);
+        foreach (var member in group.Members.Take(checkedMemberCount))
         foreach (var instance in GetFinalActiveNodes(member.Index).Contains(node) ? [] : Instances[member.Index])
         {
             // A ban caused by sibling members or instances is worth reporting only if the resource has no node at all.
             var ban = instance.GetBanReason(_initial.GetNode(node));
             var isDown = GetFinalActiveNodes(member.Index).IsEmpty;
-            if (ban.Kind != ReasonKind.Sibling || (isDown && Input.Groups[group.Index].StopReason == ReasonKind.None))
-                banReason = banReason.OrHigherPrecedence(ban);
+            var shouldRunButIsDown = isDown && Input.Groups[group.Index].StopReason == ReasonKind.None;
+            if (ban.Kind != ReasonKind.Sibling || shouldRunButIsDown) banReason = banReason.OrHigherPrecedence(ban);
             // A fixed step only shows the current state and is never executed, so it does not count as a start.
             var start = _transition.Steps.GetSteps(instance).Start;
             if (start is { IsPossible: false, IsFixed: false, Node: { } startNode }
@@ -236,6 +238,7 @@ internal sealed class ClusterSchedule
         foreach (var member in group.Members)
             if (Input[member.Index, node].StopReason is not ReasonKind.None and var fault)
                 return new(fault, member.Id);
+        // The subject "it" stands for the whole group in the text that operators see.
         if (groupInput.StopReason != ReasonKind.None) return new(groupInput.StopReason, "it");
         // The first disabled member of a group stops itself and all later members.
         if (group.Members.ElementAtOrDefault(groupInput.EnabledMembers) is { } disabled && disabled.Index <= resource)
@@ -279,6 +282,7 @@ internal sealed class ClusterSchedule
         return new(ReasonKind.BetterScore, target.Name);
     }
 
+    /// <summary>Returns the id that users know: for a clone, the id of the resource inside it.</summary>
     private static string GetResourceId(Instance resource) =>
         (resource.Clone is null ? resource : resource.Children[0]).Definition.Id;
 }

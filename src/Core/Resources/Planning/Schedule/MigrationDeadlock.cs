@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Finds live migrations that could never begin (paper 4.4.5). A migrating resource occupies its source until it has
 /// arrived. Its arrival may in turn wait for a resource on the target that it must avoid, or whose capacity it needs.
-/// The resource is then stopped and started instead (two-rivals-that-migrate-swap-their-nodes).
+/// The resource is then stopped and started instead (scenario <c>two-rivals-that-migrate-swap-their-nodes</c>).
 /// </summary>
 internal static class MigrationDeadlock
 {
@@ -50,6 +50,7 @@ internal static class MigrationDeadlock
         // schedule does not contain.
         bool MakesRoomFor(ScheduledStep stop, ScheduledStep arrival)
         {
+            // A negative resource index marks a pseudo-action, which needs no room.
             if (stop.Node != arrival.Node || arrival.Resource < 0) return false;
             if (EndsRivalRole(model, stop, arrival)) return true;
             var isArrival = arrival.Action is AgentAction.MigrateFrom or AgentAction.Start;
@@ -61,8 +62,8 @@ internal static class MigrationDeadlock
 
     /// <summary>Whether one step ends a role that is anti-colocated with the role that the other begins.</summary>
     private static bool EndsRivalRole(SchedulerModel model, ScheduledStep endingStep, ScheduledStep beginningStep) =>
-        beginningStep.Action is AgentAction.MigrateFrom or AgentAction.Start or AgentAction.Promote
-        && endingStep.Action is AgentAction.Stop or AgentAction.Demote
+        (beginningStep.Action is AgentAction.MigrateFrom or AgentAction.Start or AgentAction.Promote)
+        && (endingStep.Action is AgentAction.Stop or AgentAction.Demote)
         && model.RoleRivals[new StopStep(beginningStep.Resource, beginningStep.Action == AgentAction.Promote).Index]
             .Contains(new StopStep(endingStep.Resource, endingStep.Action == AgentAction.Demote));
 
@@ -72,7 +73,7 @@ internal static class MigrationDeadlock
         var cluster = input.Model.Cluster;
         if (cluster.Properties.PlacementStrategy == PlacementStrategy.Default) return false;
         var arrivals = steps
-            .Where(step => step.Node == node && step.Action is AgentAction.Start or AgentAction.MigrateFrom)
+            .Where(step => step.Node == node && (step.Action is AgentAction.Start or AgentAction.MigrateFrom))
             .ToLookup(step => step.Resource);
         var needsByAttribute = cluster.Resources
             .Where(each => input[each.Index, node].State != CopyState.Stopped || arrivals.Contains(each.Index))

@@ -30,8 +30,9 @@ internal sealed class PlacementOptimizer
     // The changes of solutions that the scheduler did not confirm. The search does not propose them again.
     private readonly List<PlacementChange[]> _rejected = [];
 
-    // Maps the first of a set of related resources to its component. A component is a set of resources whose placements
-    // can affect each other.
+    // A component is a set of resources whose placements can affect each other. Resources that constraints connect form
+    // one, which is identified by its root (its lowest resource index). This array maps each root to itself, except
+    // that all roots whose resources compete for capacity map to CapacityComponent.
     private readonly int[] _componentByRoot;
 
     private PlacementOptimizer(ClusterSchedule original)
@@ -40,7 +41,8 @@ internal sealed class PlacementOptimizer
         _model = original.Input.Model;
         _options = new PlacementOptions(original);
         _componentByRoot = [.. Enumerable.Range(0, _model.ComponentByResource.Length)];
-        foreach (var resource in original.State.Options.CountsCapacity ? _model.Cluster.Resources : [])
+        if (!original.State.Options.CountsCapacity) return;
+        foreach (var resource in _model.Cluster.Resources)
             if (resource.Utilization.Count > 0)
                 _componentByRoot[_model.ComponentByResource[resource.Index]] = CapacityComponent;
     }
@@ -66,10 +68,11 @@ internal sealed class PlacementOptimizer
     private ClusterSchedule Optimize(
         List<ResourceRole> goals, Func<List<DynamicScore>, ClusterSchedule> computeWithBans)
     {
-        // Goals that run now come first, so that they do not lose their node to a goal that is down.
+        // Goals that run now, but that the schedule would stop, come first. Otherwise they could lose their node to a
+        // goal that is down.
         goals =
         [
-            .. goals.OrderBy(goal => (_options.GetRunningNodes(goal) - _original.GetFinalNodes(goal)).IsEmpty)
+            .. goals.OrderByDescending(LosesRunningInstance)
                 .ThenByDescending(goal => _model.GroupOf(goal.Resource).Priority),
         ];
         for (var proposal = 1; ; proposal++)
@@ -90,6 +93,9 @@ internal sealed class PlacementOptimizer
                     _rejected.Add(FindFailedSolution([.. component], schedule, placement).Changes);
         }
     }
+
+    private bool LosesRunningInstance(ResourceRole goal) =>
+        !(_options.GetRunningNodes(goal) - _original.GetFinalNodes(goal)).IsEmpty;
 
     /// <summary>Returns the first solution whose goal the schedule misses, or else the last solution.</summary>
     private static PlacementSolution FindFailedSolution(
@@ -129,8 +135,9 @@ internal sealed class PlacementOptimizer
             var goal = goalsByChangedResource[firstMember].DefaultIfEmpty(solution.Goal).Last();
             var reason = new Reason(ReasonKind.Reconsidered, _model.Cluster.Resources[goal.Resource].Id);
             var remainingNodes = _model.Cluster.AllNodes;
-            // Each member is banned from the nodes that it lacks and that earlier members have. The ban of the first
-            // member applies to the whole group, which a member index of -1 stands for.
+            // remainingNodes has the nodes on which all earlier members are placed. Each member is banned from those of
+            // them on which it is not placed itself. The ban of the first member applies to the whole group, which a
+            // member index of -1 stands for.
             foreach (var member in group.Members)
             {
                 var placedNodes = placement[new ResourceRole(member.Index)];
@@ -145,6 +152,7 @@ internal sealed class PlacementOptimizer
                 remainingNodes &= placedNodes;
             }
 
+            // Force the promoted role too, except for an instance of a globally unique clone, which is never changed.
             if (group is not { IsPromotable: true, Instance: null }) continue;
             var unpromoted = _model.Cluster.AllNodes - placement[new ResourceRole(firstMember, IsPromoted: true)];
             bans.Add(new DynamicScore(group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));

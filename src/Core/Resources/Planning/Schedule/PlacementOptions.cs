@@ -91,9 +91,9 @@ internal sealed class PlacementOptions
         // An instance of a globally unique clone is never moved. Nor is a role on a node where it could not start.
         var isUniqueCloneInstance = _model.GroupOf(role.Resource).Instance is not null;
         if (isUniqueCloneInstance || !preference.Allowed.Contains(node)) return true;
-        return role.IsPromoted
-            ? _schedule.GetPromotionPreference(role.Resource, node) >= Score.Infinity
-            : preference.Mandatory.Contains(node) && _schedule.GetFinalNodes(role).Contains(node);
+        // Otherwise a score of INFINITY pins the role, as after an operator's move.
+        if (role.IsPromoted) return _schedule.GetPromotionPreference(role.Resource, node) >= Score.Infinity;
+        return preference.Mandatory.Contains(node) && _schedule.GetFinalNodes(role).Contains(node);
     }
 
     /// <summary>Returns the nodes on which the role is blocked or frozen, so that nothing may start after it.</summary>
@@ -127,8 +127,8 @@ internal sealed class PlacementOptions
     }
 
     /// <summary>
-    /// Returns the nodes whose instance may be promoted. The agent's scores say which instances have the best data, so
-    /// only the best ones qualify, and those that are as good as one that the scheduler has chosen.
+    /// Returns the nodes whose instance may be promoted. The agent's scores say which instances have the best data. So
+    /// an instance qualifies only if it is among the best, or is as good as an instance that the scheduler has chosen.
     /// </summary>
     private static NodeSet GetPromotableNodes(ResourceRole role, NodeSet nodes, ClusterSchedule schedule)
     {

@@ -70,6 +70,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         {
             _budget = budget;
             if (_interruption == Interruption.Move) _movableRoles = FindMovableRoles(goal);
+            // The later passes can only help if some role may be interrupted.
             if (_interruption != Interruption.None && _movableRoles.Count == 0) return null;
             if (!TryAlternatives(GetAdditions(goal, options.GetAllowedNodes(goal)), firstUnchecked: 0)) continue;
             foreach (var (role, node, isAdded) in _changes)
@@ -83,7 +84,10 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         return null;
     }
 
-    /// <summary>The roles with which the goal, or a prerequisite of it that is down too, must share a node.</summary>
+    /// <summary>
+    /// Returns the roles that may be moved for the goal: the primaries of its influencing rules. The search continues
+    /// from each such primary, and from each primary that is down, because the goal needs that one to start too.
+    /// </summary>
     private SortedSet<int> FindMovableRoles(ResourceRole goal)
     {
         SortedSet<int> movable = [];
@@ -219,7 +223,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
 
     /// <summary>
     /// Whether a clone may do without an instance that has yet to start, because it must avoid a service that would
-    /// otherwise be down. The schedule has given it that node only because the service had no place.
+    /// otherwise be down. The schedule has given the clone that node only because the service had no place.
     /// </summary>
     private bool MayYieldToGoal(ResourceRole role)
     {

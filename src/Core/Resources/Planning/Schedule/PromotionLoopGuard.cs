@@ -18,8 +18,8 @@ internal static class PromotionLoopGuard
     public static List<DynamicScore> FindBans(ClusterSchedule schedule, Func<PlanningInput, ClusterSchedule> compute)
     {
         var input = schedule.Input;
-        // Find the running instances with a promotion score that the schedule stops. Those that end up promoted on the
-        // same node are restarts.
+        // Find the running instances with a promotion score that the schedule stops. If such an instance ends up
+        // promoted on the same node, it is being restarted. Keep one restarted resource per set of related resources.
         var stops = Array.FindAll(schedule.Steps, step => step is { Resource: >= 0, Action: AgentAction.Stop }
             && input[step.Resource, step.Node] is
                 { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
@@ -53,8 +53,8 @@ internal static class PromotionLoopGuard
     }
 
     /// <summary>
-    /// If this schedule moves the role but the next one would not, returns the nodes that the next one does not give to
-    /// the role. Otherwise returns null.
+    /// If this schedule moves the role but the next schedule would leave it where it runs, returns all nodes that the
+    /// next schedule does not give to the role. Banning the role from them prevents the move. Otherwise returns null.
     /// </summary>
     private static NodeSet? FindUnusedNodes(ResourceRole role, ClusterSchedule schedule, ClusterSchedule nextSchedule)
     {

@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// <summary>An instance of a resource that was deleted from the configuration, and is still on a member.</summary>
 /// <param name="Node">The member that has the instance.</param>
 /// <param name="Status">What that member reports about it.</param>
-/// <param name="IsOrdered">Whether the coordinator has ordered the next action for it.</param>
+/// <param name="IsOrdered">Whether the coordinator has sent the next action for the instance to its node.</param>
 internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsOrdered = false)
 {
     /// <summary>The finding that is reported to operators if an orphan could not be stopped.</summary>
@@ -27,7 +27,7 @@ internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsOrdered =
 
     public bool HasFailedToStop => Status.State == ResourceState.StopFailed;
 
-    /// <summary>Whether an action is ordered or under way, or the state is not known yet.</summary>
+    /// <summary>Whether an action has been sent or is under way, or the state is not known yet.</summary>
     public bool IsBusy => IsOrdered || Status.State == ResourceState.Unknown || Status.State.IsChanging();
 
     public Finding ToFinding(ClusterConfiguration configuration) => HasFailedToStop

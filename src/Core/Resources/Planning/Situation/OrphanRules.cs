@@ -6,6 +6,10 @@ namespace Ocf.Resources;
 /// Decides which orphans, the instances of deleted resources, the cluster can stop, and which configured roles must end
 /// before them (paper 4.7).
 /// </summary>
+/// <remarks>
+/// If resource A was ordered after resource B, then A is a dependent or user of B, and B is a prerequisite or provider
+/// of A. An orphan remembers both relations from the configuration that last contained it.
+/// </remarks>
 internal static class OrphanRules
 {
     /// <summary>
@@ -22,7 +26,8 @@ internal static class OrphanRules
 
     /// <summary>
     /// Returns the ids of the resources that the given orphans were ordered after. If two resources were deleted one
-    /// after the other, only the first one knows of their order, so both directions are searched.
+    /// after the other, only the one deleted first remembers their order. So this collects the prerequisites that the
+    /// users name, and also the orphans that name one of the users as a dependent.
     /// </summary>
     public static SortedSet<string> GetPrerequisiteIds(Orphan[] users, Orphan[] allOrphans)
     {

@@ -14,8 +14,12 @@ namespace Ocf.Resources;
 public sealed record PlacementLock(int Group, NodeId? Node)
 {
     /// <summary>Whether the lock keeps the group stopped. False once its node is back.</summary>
-    internal bool KeepsStopped(in Situation situation) =>
-        Node is not { } node || !(situation.Members - situation.Leaving).Contains(node);
+    internal bool KeepsStopped(in Situation situation)
+    {
+        if (Node is not { } node) return true;
+        var isNodeBack = (situation.Members - situation.Leaving).Contains(node);
+        return !isNodeBack;
+    }
 
     private static bool MayApplyTo(ResourceGroup group, ClusterProperties properties) =>
         (properties.ShutdownLock || group.MultipleActive == MultipleActivePolicy.StopOnly)
@@ -31,6 +35,7 @@ public sealed record PlacementLock(int Group, NodeId? Node)
         if (group.MultipleActive == MultipleActivePolicy.StopOnly && !situation.RunsTwiceOn(group).IsEmpty)
             // The group needs a lock without a node, unless it has one already.
             return existingLock is { Node: null } ? null : new PlacementLock(group.Index, Node: null);
+        // A shutdown lock is needed only while the group runs on a single node that is leaving.
         var running = situation.Table.RunningOn(group.Members[0].Index);
         var isOnLeavingNode = running.Count == 1 && situation.Leaving.Contains(running);
         if (!properties.ShutdownLock || existingLock is not null || !isOnLeavingNode) return null;

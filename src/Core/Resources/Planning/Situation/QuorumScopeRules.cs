@@ -6,8 +6,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Applies <c>quorum-scope</c> on the coordinator (paper 4.2.4). A partition with only a zone's quorum has no
-/// coordinator: it cannot know which bans the cluster has committed since, so it only keeps what runs
-/// (<see cref="AutonomousStopPolicy"/>).
+/// coordinator. Such a partition cannot know which bans the cluster has committed meanwhile, so it only keeps running
+/// what already runs (<see cref="AutonomousStopPolicy"/>).
 /// </summary>
 internal static class QuorumScopeRules
 {
@@ -32,7 +32,8 @@ internal static class QuorumScopeRules
     public static bool HasLostZoneQuorum(ResourceGroup group, in Situation situation)
     {
         if (!group.IsScoped) return false;
-        // While the nodes apply a change of the configuration, an absent node counts unless it is known to be off.
+        // A node is gone if it is known off, or has been out of the view for longer than the grace period (Missed).
+        // While the nodes apply a change of the configuration (IsRegrouping), only a node that is known off is gone.
         var goneNodes = situation.IsRegrouping ? situation.KnownOff : situation.KnownOff | situation.Missed;
         var countedNodes = situation.Members | (situation.Configuration.AllNodes - goneNodes);
         return !ZoneQuorum.GetOrCreate(situation.Configuration)

@@ -74,8 +74,9 @@ public sealed class ResourceTable
 
     /// <summary>
     /// Handles a resource that is no clone and yet runs on several nodes, because one node was fenced from its storage
-    /// and the resource was started again elsewhere. Marks the copy on the fenced node as failed, so that only it is
-    /// stopped and the newer copy, its successor, keeps running (scenario a-fenced-copy-does-not-stop-its-successor).
+    /// and the resource was started again elsewhere. Marks the instance on the fenced node as failed, so that only that
+    /// instance is stopped. The newer instance, its successor, keeps running (scenario
+    /// <c>a-fenced-copy-does-not-stop-its-successor</c>).
     /// <paramref name="suspected"/> has the members that may have been fenced (<see cref="FencedMembers.Suspected"/>).
     /// </summary>
     internal void FailFencedCopies(int resource, NodeSet suspected)
@@ -88,7 +89,7 @@ public sealed class ResourceTable
                 && (copy.MayBeFenced || suspected.Contains(node)))
                 possiblyFenced += node;
 
-        // If all copies are in doubt, none of them is known to be the successor.
+        // If every instance may have been fenced, none of them is known to be the successor.
         if (possiblyFenced == running) return;
         foreach (var node in possiblyFenced)
             Set(node, resource, this[node, resource] with { State = ResourceState.Failed });

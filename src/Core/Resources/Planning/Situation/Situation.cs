@@ -14,6 +14,9 @@ namespace Ocf.Resources;
 /// This folder holds the planner's input, and the small values in its output. A <c>Situation</c> contains the
 /// <c>ResourceTable</c> of reports, and facts such as each <c>Orphan</c> and <c>PlacementLock</c>. A plan answers with
 /// a <c>PlannedAction</c> for each step, and an <c>Obstacle</c> for a group that cannot run.
+/// <para>
+/// <see cref="Members"/> are the nodes of the view, whereas <c>group.Members</c> are the resources of a group.
+/// </para>
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Situation(ClusterConfiguration Configuration, ResourceTable Table)
@@ -27,7 +30,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Predicts whether a subset of the members would have quorum.</summary>
     internal QuorumForecast Quorum { get; init; }
 
-    /// <summary>Members that have reported all their resources in this view, and their operator state.</summary>
+    /// <summary>Members that have sent both their resource report and their member report in this view.</summary>
     public required NodeSet Reported { get; init; }
 
     /// <summary>Nodes outside the view that are confirmed off.</summary>
@@ -91,7 +94,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     public required IReadOnlyList<bool> IsWanted { get; init; }
 
     /// <summary>
-    /// By group: how many members come before the first disabled one. If null, the configured numbers apply.
+    /// By group: how many of its resources come before the first disabled one. If null, the configured numbers apply.
     /// </summary>
     internal IReadOnlyList<int>? EnabledMemberCounts { get; init; }
 
@@ -212,7 +215,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         : Table.RunningOn(group.Members[0].Index);
 
     /// <summary>
-    /// Whether any part of the group is active on a member. A resource that is starting does not count yet.
+    /// Whether any resource of the group is active on a node of the view. A resource that is starting does not count.
     /// </summary>
     internal bool IsActive(ResourceGroup group)
     {
