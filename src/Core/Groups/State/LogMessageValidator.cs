@@ -4,9 +4,14 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Checks each message about the log before its handler runs. What gets into a log is applied by every member, and
-/// again after each restart, so the leader checks each command, and each follower checks it again.
+/// Checks each message about the replicated log before its handler runs. A bad command in the log would be applied by
+/// every member, and again after each restart. So the leader checks each command, and each follower checks it again.
 /// </summary>
+/// <remarks>
+/// A message is invalid if its sender is certainly at fault, and inconsistent if it only contradicts this node's state.
+/// An entry's term is the packed id of a view. Its caller is the request that it came from, whose <c>Life</c> is the
+/// incarnation of the requesting node.
+/// </remarks>
 internal sealed class LogMessageValidator(
     NodeId self, LogMember member, ReplicatedLog log, StateMachine machine, PendingRequests requests)
 {
