@@ -79,7 +79,7 @@ internal sealed class YamlIndenter
     }
 
     /// <summary>
-    /// Returns the entries that stand in the text: the merge key <c>&lt;&lt;</c>, and not the entries that it brings in.
+    /// Returns the entries as written: the merge key <c>&lt;&lt;</c>, and not the entries that it brings in.
     /// </summary>
     private static IEnumerable<YamlEntry> GetEntriesAsWritten(YamlMapping mapping) =>
         mapping.Merge is { } merge ? mapping.Entries.Where(each => !each.IsMerged).Append(merge) : mapping.Entries;

@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// where, and what to do about it.
 /// </summary>
 /// <remarks>
-/// A trace file has text lines of the form <c>keyword value</c>, then an empty line, and then Brotli-compressed content.
+/// A trace file has lines of the form <c>keyword value</c>, then an empty line, and then Brotli-compressed content.
 /// </remarks>
 public sealed class TraceReader
 {

@@ -7,9 +7,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates an operator who runs <c>ocf config apply</c>. The operator sends <see cref="ChangeConfiguration"/>, usually
-/// forced, to the nodes in turn until one of them commits or refuses it. First the operator follows the manual: a node
-/// to be removed is told to leave, and a node to be added starts with the new file.
+/// Simulates an operator who runs <c>ocf config apply</c>. The operator sends <see cref="ChangeConfiguration"/>,
+/// usually forced, to the nodes in turn until one of them commits or refuses it. First the operator follows the manual:
+/// a node to be removed is told to leave, and a node to be added starts with the new file.
 /// MODEL: one request is sent at a time, and only the newest waiting file is sent.
 /// </summary>
 /// <remarks>
@@ -229,9 +229,9 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     }
 
     /// <summary>
-    /// Checks after a delay whether the nodes to be removed must be told to leave again. A node that has rejoined blocks
-    /// its own removal: the other nodes stay on a file that still lists it, and report a reason for lagging. The check
-    /// repeats until no other node has such an outdated file, or another file has been sent.
+    /// Checks after a delay whether the nodes to be removed must be told to leave again. A node that has rejoined
+    /// blocks its own removal: the other nodes stay on a file that still lists it, and report a reason for lagging. The
+    /// check repeats until no other node has such an outdated file, or another file has been sent.
     /// </summary>
     private void RepeatLeave(NodeSet nodes, SimFile file) => script.After(RepeatLeaveDelay, () =>
     {

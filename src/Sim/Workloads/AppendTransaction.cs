@@ -110,9 +110,8 @@ internal sealed class AppendTransaction(
             var state = (answer as BranchTold)?.State ?? BranchState.Unreachable;
             _reports.Add(new BranchReport(order.Participant, order.Branch, state));
             workload.World.Truth.ChangedAspects |= Aspect.Operators;
-            var hangs = random.Below(20) == 0;
-
             // Occasionally a client hangs long enough for a node to restart.
+            var hangs = random.Below(20) == 0;
             workload.WakeAfterThinkTime(this, random, multiplier: hangs ? 50 : 1);
         }).Send(request);
     }

@@ -15,8 +15,8 @@ namespace Ocf.Sim;
 /// simulated death it connects again.
 /// </para>
 /// <para>
-/// The ledger is the checker to which the client reports what it holds. <c>Ledger.Kept</c> reports that the client still
-/// holds the lock without a new grant, and <c>Ledger.Blame</c> reports a violation.
+/// The ledger is the checker to which the client reports what it holds. Its <c>Kept</c> reports that the client still
+/// holds the lock without a new grant, and its <c>Blame</c> reports a violation.
 /// </para>
 /// <para>
 /// Requests are calls on one connection, numbered from 1. The calls for the ancestors (the lockspace and the parent
@@ -177,7 +177,8 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     /// three. A reader's orphan is always purged: an adoption might get the orphan of another reader, whose own
     /// successor would then find none.
     /// </summary>
-    private bool ShouldPurgeOrphan() => !LockRights.ForMode(_mode ?? LockMode.Null).IsSoleWriter || random.Below(3) == 0;
+    private bool ShouldPurgeOrphan() =>
+        !LockRights.ForMode(_mode ?? LockMode.Null).IsSoleWriter || random.Below(3) == 0;
 
     private void OnGranted(LockTold response)
     {

@@ -72,8 +72,8 @@ internal sealed record LockPlan(
     }
 
     /// <summary>
-    /// Returns the request for the lockspace or the parent lock. Calls are numbered from 1, outermost ancestor first, so
-    /// the parent of each call is the call before it.
+    /// Returns the request for the lockspace or the parent lock. Calls are numbered from 1, outermost ancestor first,
+    /// so the parent of each call is the call before it.
     /// </summary>
     public LockRequest CreateAncestorRequest(ClientCall call, string client)
     {

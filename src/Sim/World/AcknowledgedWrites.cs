@@ -12,9 +12,9 @@ namespace Ocf.Sim;
 /// <c>Timeline.System</c> identifies the database, and changes with a major upgrade.
 /// </para>
 /// <para>
-/// A write is protected if no failover may lose it. With synchronous replication, all acknowledged writes are protected.
-/// This class only reports how many writes each new primary has kept. The checker of S14 decides whether a loss is a
-/// violation.
+/// A write is protected if no failover may lose it. With synchronous replication, all acknowledged writes are
+/// protected. This class only reports how many writes each new primary has kept. The checker of S14 decides whether a
+/// loss is a violation.
 /// </para>
 /// </remarks>
 internal sealed class AcknowledgedWrites(World world, int resource)
@@ -98,8 +98,8 @@ internal sealed class AcknowledgedWrites(World world, int resource)
             return;
         }
 
-        // The log belongs to a previous primary that still acknowledges writes. Its writes beyond the point at which the
-        // new primary's log branched off are lost. Report that once per timeline, as a loss in the new primary's
+        // The log belongs to a previous primary that still acknowledges writes. Its writes beyond the point at which
+        // the new primary's log branched off are lost. Report that once per timeline, as a loss in the new primary's
         // promotion.
         var retainedEnd = wal.CommonPrefixLength(last.Wal);
         if (retainedEnd >= wal.End) return;

@@ -59,7 +59,7 @@ internal sealed class ConfirmedCommandChecker(World world)
     }
 
     /// <summary>
-    /// Whether an undoing command with this action, such as an enable, was sent for the group and may still take effect.
+    /// Whether an undoing command with this action, such as an enable, was sent for the group and has no outcome yet.
     /// </summary>
     public bool MayTakeEffect(OperatorAction action, int group) => _pendingUndos.Exists(each =>
         each.Command.Action == action && each.Command.Resource == group
