@@ -114,8 +114,9 @@ internal sealed class ArmedWatchdogs(FencingState state)
     {
         if (!_facts.TryGetValue(peer.Node.Index, out var known) || known.Doubted >= peer.Incarnation) return;
 
-        // A premature heartbeat cannot report a watchdog yet, and does not establish contact either. Otherwise the
-        // heartbeat has a key for the peer's watchdog settings, which is zero if it reports none.
+        // A premature heartbeat raises no doubt, because it cannot report a watchdog yet and establishes no contact.
+        // In other heartbeats, Watchdog is a key for the peer's watchdog settings, or zero if the peer reports none.
+        // There is no doubt if that key equals the one from this node's cluster file.
         if (peer.IsPremature || (peer.Watchdog != 0 && peer.Watchdog == Cluster.GetWatchdogKey(peer.Node))) return;
         SetFact(known with { Doubted = peer.Incarnation });
         PersistChangedFacts(effects);
