@@ -39,7 +39,7 @@ internal sealed partial record ProcedureSummary(
     [Max(DatabaseProcedure.MaxFailure)] string Failure,
     [Since(FeatureLevel.VerifiedRestores)] RestoreResult? Result = null)
 {
-    /// <summary>Whether the procedure is in progress. Only the stages Done and Failed are not before Done.</summary>
+    /// <summary>Whether the procedure is in progress. Done and Failed are the last two stages.</summary>
     public bool IsOpen => Stage < DatabaseStage.Done;
 
     /// <summary>
@@ -96,7 +96,7 @@ internal sealed partial record ProcedureSummary(
 /// clients would not know a new <c>CopyPhase</c> for them.
 /// </param>
 /// <param name="Facts">
-/// Details of a running server. The slots in it are the primary's slots that this copy lacks.
+/// Details of a running server. Here, its <c>Slots</c> lists the primary's logical slots that this copy lacks.
 /// </param>
 [Wire]
 internal sealed partial record CopySummary(
@@ -191,6 +191,7 @@ internal static class DatabaseCopyFormatter
     /// <summary>Formats the target of a restore in the syntax that the command accepts.</summary>
     public static string FormatRestoreTarget(this DatabaseGoal goal) => goal.Target switch
     {
+        // A goal without a Target restores to a point in time.
         null => goal.Time == DatabaseGoal.Latest ? "latest" : FormatTimestamp(goal.Time),
         { Kind: RestoreTargetKind.Lsn } target => $"lsn:{FormatLsn(target.Number)}",
         { Kind: RestoreTargetKind.Transaction } target => $"xid:{target.Number}",
@@ -220,13 +221,19 @@ internal static class DatabaseCopyFormatter
 
     /// <summary>
     /// Formats a size in the units of <c>pg_size_pretty</c>, rounded down. A unit is used once the size reaches ten of
-    /// it. Shifts by 10, 20 and 30 bits convert between bytes and kB, MB and GB.
+    /// that unit.
     /// </summary>
-    public static string FormatSize(ulong bytes) => bytes switch
+    public static string FormatSize(ulong bytes)
     {
-        < 10UL << 10 => $"{bytes} bytes",
-        < 10UL << 20 => $"{bytes >> 10} kB",
-        < 10UL << 30 => $"{bytes >> 20} MB",
-        _ => $"{bytes >> 30} GB",
-    };
+        const ulong Kilobyte = 1024;
+        const ulong Megabyte = 1024 * Kilobyte;
+        const ulong Gigabyte = 1024 * Megabyte;
+        return bytes switch
+        {
+            < 10 * Kilobyte => $"{bytes} bytes",
+            < 10 * Megabyte => $"{bytes / Kilobyte} kB",
+            < 10 * Gigabyte => $"{bytes / Megabyte} MB",
+            _ => $"{bytes / Gigabyte} GB",
+        };
+    }
 }

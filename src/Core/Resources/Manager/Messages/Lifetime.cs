@@ -26,7 +26,8 @@ public readonly partial record struct Lifetime(
     internal const long MaxSeconds = 1000 * TimeSpan.SecondsPerDay;
 
     /// <summary>
-    /// Whether a later command about the same move or ban replaces this lifetime, with its own or with none.
+    /// Whether a later command replaces the move or ban that has this lifetime. The command may have another lifetime,
+    /// or none.
     /// </summary>
     internal bool IsReplacedBy(OperatorAction action, NodeId node, string group) => Group == group && action switch
     {
@@ -41,7 +42,9 @@ public readonly partial record struct Lifetime(
         var remaining = Banned is { } node
             ? overrides with { Banned = overrides.Banned - node }
             : overrides with { Preferred = null };
-        var endsMoveInProgress = overrides.Moving == (Banned ?? overrides.Preferred);
+        // Moving is the node of a move or ban whose outcome is still being checked. That check ends with it.
+        var nodeOfMoveOrBan = Banned ?? overrides.Preferred;
+        var endsMoveInProgress = overrides.Moving == nodeOfMoveOrBan;
         return endsMoveInProgress ? remaining with { Moving = null } : remaining;
     }
 }

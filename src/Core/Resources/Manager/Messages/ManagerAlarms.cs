@@ -27,8 +27,8 @@ public sealed record DateDue(long Changes) : DatedAlarm;
 public sealed record LifetimeDue(ulong Epoch, ulong Change) : DatedAlarm;
 
 /// <summary>
-/// The timer after which a node's departure should have reached the other nodes' fencing. If it has not, the leaving
-/// node is fenced needlessly, which is safe.
+/// The timer after which the other nodes should know that a leaving node has stopped everything. If one does not know
+/// it yet, the leaving node is fenced needlessly, which is safe.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record DepartureKnown(ViewId View, NodeId Node) : Alarm;
@@ -40,6 +40,7 @@ public sealed record ShutdownLockExpired(string Group, long Number) : Alarm;
 
 /// <summary>The timer after which this node powers itself off, unless it has regained quorum.</summary>
 /// <param name="Loss">The sequence number of the quorum loss for which the timer was set.</param>
+/// <param name="Attempt">The index of the fencing level to try, from zero.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SelfFenceDue(long Loss, int Attempt) : Alarm;
 
@@ -56,16 +57,16 @@ public sealed record ForwardAgainDue : Alarm;
 public sealed record CommandOverdue(long Id) : Alarm;
 
 /// <summary>
-/// The timer after which silent nodes outside the view count as lost. It fires a second time when the grace period of
-/// the nodes whose heartbeats still arrive has also expired.
+/// The timer that ends the grace period before the nodes outside a view may be fenced. Each view sets two: a short one
+/// for silent nodes, and a long one for nodes whose heartbeats still arrive.
 /// </summary>
-/// <param name="IsPatienceOver">True when the timer fires the second time.</param>
+/// <param name="IsPatienceOver">True for the long timer, and false for the short one.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ViewLasted(ViewId View, bool IsPatienceOver) : Alarm;
 
 /// <summary>
-/// The timer after which a node has shown signs of degradation, or has been free of them, for long enough. It is stale
-/// if the signs have changed since it was set.
+/// The timer after which a node has shown signs of degradation, or has been free of them, for long enough.
+/// <c>Change</c> is the number of times that the signs had appeared or vanished. A later change makes the timer stale.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ConditionLasted(NodeId Node, long Change) : Alarm;

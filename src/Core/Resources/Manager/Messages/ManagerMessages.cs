@@ -43,8 +43,9 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 }
 
 /// <summary>
-/// Forwards an operator's command from the node that received it. It may safely be repeated: within a view the
-/// coordinator recognises it by its id, and in the next view the coordinator may not know it yet.
+/// Forwards an operator's command from the node that received it to the coordinator. The sender repeats it until it is
+/// confirmed. Within a view, the coordinator recognises a repetition by its id. In a later view, the repetition is
+/// needed, because the new coordinator may not know the command.
 /// </summary>
 /// <param name="View">
 /// The sender's view. A leave command goes to the leaving node itself, whatever view that is in.
@@ -61,8 +62,8 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// <param name="Seconds">For a leave: the timeout for the answer; zero for the default.</param>
 /// <param name="IsRetry">See <see cref="OrderGiven"/>.</param>
 /// <param name="KeyBefore">
-/// For a command that was sent in an earlier view: the newest key that the sender knew then. Keys are evicted oldest
-/// first, so a coordinator that has this one has not evicted the command's own key.
+/// For a command that was first sent in an earlier view: the newest idempotency key that the sender knew then. Keys are
+/// evicted oldest first, so a coordinator that still has that key has not evicted the command's own key.
 /// </param>
 /// <param name="Lifetime">
 /// How many seconds a move or ban lasts. Unless it is zero, it is used instead of <paramref name="Until"/>.
@@ -95,11 +96,17 @@ public sealed partial record OperatorRequest(
 
     public override Channel Channel => Channel.Repeated;
 
-    // Only a move or ban may have a lifetime, and then it also carries the expiry date. Of the other actions, the two
-    // kinds of switchover always set IsMove, and the rest never do.
-    internal override bool IsPlausible => Action is OperatorAction.Move or OperatorAction.Ban
-        ? Lifetime == 0 || Until != 0
-        : Lifetime == 0 && IsMove == (Action is OperatorAction.Switchover or OperatorAction.ForcePromote);
+    internal override bool IsPlausible
+    {
+        get
+        {
+            // Only a move or ban may have a lifetime, and then it also carries the expiry date.
+            if (Action is OperatorAction.Move or OperatorAction.Ban) return Lifetime == 0 || Until != 0;
+            // Of the other actions, the two kinds of switchover always set IsMove, and the rest never do.
+            var isSwitchover = Action is OperatorAction.Switchover or OperatorAction.ForcePromote;
+            return Lifetime == 0 && IsMove == isSwitchover;
+        }
+    }
 }
 
 /// <summary>
@@ -107,7 +114,8 @@ public sealed partial record OperatorRequest(
 /// state or, for a leave, the node has accepted it.
 /// </summary>
 /// <param name="Veto">
-/// If not empty: why the node does not leave, or why another kind of command is not repeated.
+/// Empty if the command is confirmed. Otherwise the reason why the node does not leave or, for any other command, why
+/// the coordinator does not run it: it cannot tell whether an earlier attempt was carried out.
 /// </param>
 /// <param name="WasSoAlready">The coordinator accepted the command in this view, and found nothing to change.</param>
 [Wire(7, 3)]

@@ -17,6 +17,10 @@ namespace Ocf.Resources;
 public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject Subject, string Summary)
 {
     /// <summary>All actions, in the order of <see cref="OperatorAction"/>.</summary>
+    /// <remarks>
+    /// In the <see cref="Change"/> functions, <c>state.WordOn(group)</c> returns the operators' current overrides for
+    /// the group, and <c>WithOverride</c> replaces them.
+    /// </remarks>
     public static IReadOnlyList<OperatorActionKind> All { get; } =
     [
         new(OperatorAction.Standby, OperatorSubject.Node, "Move everything off a node and start nothing there")
@@ -143,7 +147,10 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         _ => false,
     };
 
-    /// <summary>The resources on which nodes carry the command out. A group restarts with its first member.</summary>
+    /// <summary>
+    /// Returns the resources on which the nodes carry the command out. For the restart of a group, that is only the
+    /// first member, because restarting it also restarts the members after it.
+    /// </summary>
     internal IReadOnlyList<Resource> GetTargetResources(string id, ClusterConfiguration cluster)
     {
         if (Subject != OperatorSubject.Resource) return [];

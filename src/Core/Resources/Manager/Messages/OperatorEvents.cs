@@ -47,7 +47,9 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>Whether this leave is part of a node's removal (<see cref="RemovalLeaveWanted"/>).</summary>
     internal bool IsForRemoval { get; init; }
 
-    /// <summary>The incarnation of the node that is to leave; zero for the first one that is found in a view.</summary>
+    /// <summary>
+    /// The incarnation of the node that is to leave. Zero means whichever incarnation is first seen in a view.
+    /// </summary>
     public ulong Life { get; init; }
 
     /// <summary>For a leave: clients on that node can delay it, but cannot veto it.</summary>
@@ -59,7 +61,9 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>How many seconds a move or ban lasts. Unless zero, it is used instead of <see cref="Until"/>.</summary>
     internal long Lifetime { get; init; }
 
-    /// <summary>Whether the command is refused or withdrawn unless the group then runs as intended.</summary>
+    /// <summary>
+    /// Whether this is a checked move or ban: it is refused or withdrawn unless the group then runs as intended.
+    /// </summary>
     internal bool IsMove { get; init; }
 
     /// <summary>The lowest protocol level at which members can receive and store the command.</summary>
@@ -69,7 +73,8 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
         {
             // Actions are numbered in the order in which protocol levels added them.
             if (Action >= OperatorAction.Switchover) return FeatureLevel.Switchovers;
-            return Action > OperatorAction.Unmove || Until != 0 ? FeatureLevel.MoreCommands : 1;
+            var exceedsLevelOne = Action > OperatorAction.Unmove || Until != 0;
+            return exceedsLevelOne ? FeatureLevel.MoreCommands : 1;
         }
     }
 
@@ -106,9 +111,10 @@ public sealed record OperatorAnswer(
     OperatorCommand Command, OperatorOutcome Outcome, string Why, bool WasSoAlready = false) : Event;
 
 /// <summary>
-/// Reports to checkers that the coordinator executes a command with an idempotency key. If its view is out of date, the
-/// command has no effect.
+/// Reports to the invariant checkers of a test run that the coordinator executes a command. If the coordinator's view
+/// is out of date, the command has no effect.
 /// </summary>
+/// <param name="Once">The command's idempotency key.</param>
 /// <param name="Epoch">The epoch of the coordinator's view.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OrderTaken(string Once, ulong Epoch) : Event;
@@ -139,9 +145,17 @@ internal sealed record RemovalConsidered(NodeId Node, bool IsDraining) : Event;
 internal enum LeaveObstacle
 {
     None,
+
+    /// <summary>Its resources are still moving to other nodes.</summary>
     StillDraining,
+
+    /// <summary>It runs resources that the cluster must not stop, so it would only detach.</summary>
     Unmanaged,
+
+    /// <summary>The other members would lose their quorum.</summary>
     Quorum,
+
+    /// <summary>One of its resources cannot be stopped.</summary>
     FailedStop,
 }
 

@@ -36,7 +36,8 @@ public readonly partial record struct GroupOverride(
 
 /// <summary>
 /// The operators' decisions that must outlive every node, such as standby nodes and disabled, enabled or moved groups.
-/// Only the coordinator changes it. Each version is numbered by the view of the change and a counter.
+/// Only the coordinator changes the state. Each change creates a new version, numbered (<c>Epoch</c>, <c>Change</c>).
+/// <see cref="WordOn"/> looks up the decisions about one group.
 /// </summary>
 /// <param name="Epoch">The epoch of the view in which this version was made.</param>
 /// <param name="Change">The number of this version within that epoch, from 1.</param>
@@ -151,8 +152,11 @@ public sealed partial record OperatorState(
     internal bool HasSameDecisionsAs(OperatorState before, string group)
     {
         Invariant.That(IsNewerThan(before));
-        return (Standby, Maintenance, Locked) == (before.Standby, before.Maintenance, before.Locked)
-            && WordOn(group) with { Moving = null } == before.WordOn(group) with { Moving = null }
+        var areNodesUnchanged = (Standby, Maintenance, Locked) == (before.Standby, before.Maintenance, before.Locked);
+        // Ignore Moving, because it only marks a move as being checked, and is no decision.
+        var groupDecisions = WordOn(group) with { Moving = null };
+        var previousGroupDecisions = before.WordOn(group) with { Moving = null };
+        return areNodesUnchanged && groupDecisions == previousGroupDecisions
             && Lifetimes.Count == before.Lifetimes.Count && Lifetimes.All(before.Lifetimes.Contains);
     }
 
@@ -163,8 +167,8 @@ public sealed partial record OperatorState(
     internal bool MayHaveLostKeyOf(OperatorRequest request)
     {
         var mayHaveEvictedKeys = Taken.Count == MaxIdempotencyKeys;
-        // A command without a Change, such as a restart, changes no decision. Its key is stored only after the members
-        // have begun to execute it, so it may have been executed without leaving a key.
+        // A command such as a restart changes no decision. Its key is stored only after the members have begun to
+        // execute it, so it may have been executed without leaving a key.
         if (request.IsRetry) return mayHaveEvictedKeys || OperatorActionKind.Of(request.Action).Change is null;
         // KeyBefore is the newest key that the sender knew when it sent the request in an earlier view. While that key
         // is still here, the request's own key, which is newer, cannot have been evicted.
@@ -204,6 +208,7 @@ public sealed partial record OperatorState(
     /// <param name="banned">The node of the ban; null for the move.</param>
     internal OperatorState WithoutMoveOrBan(string group, NodeId? banned)
     {
+        // The temporary Lifetime only identifies the move or ban for RemoveFrom.
         var remaining = new Lifetime(group, banned, Until: 0).RemoveFrom(WordOn(group));
         return WithOverride(remaining) with
         {
@@ -212,9 +217,9 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>
-    /// Returns the state without two kinds of decisions: those about deleted nodes and resources, and those that only
-    /// repeat the configuration. The latter would silently override a later change of the configuration. Returns null
-    /// if there is nothing to remove.
+    /// Returns the state without obsolete decisions; null if there are none. A decision is obsolete if it is about a
+    /// deleted node or resource, or if it only repeats the configuration. For example, "enable" for a group that is
+    /// configured as started would silently override a later change of the configuration that stops the group.
     /// </summary>
     internal OperatorState? PruneOrNull(ClusterConfiguration configuration)
     {
@@ -226,8 +231,8 @@ public sealed partial record OperatorState(
             Standby = Standby & nodes,
             Maintenance = Maintenance & nodes,
             Locked = Locked & nodes,
-            Overrides =
             // Drop the entries of which nothing is left after pruning.
+            Overrides =
                 [.. Overrides.Select(PruneEntry)
                     .Where(entry => entry != new GroupOverride(entry.Group, IsWanted: null))],
             Lifetimes = [.. Lifetimes.Where(each => configuration.FindGroup(each.Group) >= 0)],

@@ -10,20 +10,20 @@ internal enum Inheritance
     All,
 
     /// <summary>
-    /// Only a <c>disable</c> carries over, and only to the member itself. The member has joined other resources, which
-    /// the <c>disable</c> of its former group did not cover.
+    /// Only a <c>disable</c> carries over, and only to one member. This is used when a resource joins a group with
+    /// other resources, which the <c>disable</c> of its old group did not cover, and so must not stop.
     /// </summary>
     Disable,
 
     /// <summary>
-    /// Bans and <c>unmanage</c> carry over. They apply only to whole groups, so they spread to the group that is
-    /// joined.
+    /// Only bans and <c>unmanage</c> carry over. This is used when groups are merged. Those commands exist only for
+    /// whole groups, so they spread to the whole merged group.
     /// </summary>
     Limits,
 
     /// <summary>
-    /// Everything but the enabled state carries over. A resource has become a group of its own; it keeps its id, and
-    /// therefore its own <c>disable</c>.
+    /// Everything but the enabled state carries over. This is used when a single resource is put into a new group. The
+    /// resource keeps its id, so its own <c>disable</c> still applies to it.
     /// </summary>
     Placement,
 }
@@ -36,9 +36,9 @@ internal readonly partial record struct Heir(
     [Max(WireBounds.Id)] string From, [Max(WireBounds.Id)] string To, Inheritance Of);
 
 /// <summary>
-/// The ids that a change of the configuration renames or regroups (paper 4.7). It enters the log before that change, so
-/// a node that restarts or skips revisions still knows what a command meant. Without it a rename would start a group
-/// that is disabled for a repair.
+/// The ids that a change of the configuration renames or regroups (paper 4.7). This record enters the log before the
+/// change does, so even a node that restarts or skips revisions can apply operators' commands to the new ids. Without
+/// it, renaming a group that is disabled for a repair would start the group.
 /// </summary>
 /// <param name="Revision">The revision of the configuration that the change is to create.</param>
 /// <param name="Ids">
@@ -101,6 +101,7 @@ internal sealed partial record Regrouping(
         {
             var revision = change.Key;
             var currentRevision = cluster.Agreed.Number;
+            // Followed is the last revision whose regroupings the state has applied.
             var isAlreadyApplied = revision <= state.Followed;
             if (isAlreadyApplied || revision > currentRevision) continue;
             // For the current revision, the hash excludes regroupings of a different change with the same number.

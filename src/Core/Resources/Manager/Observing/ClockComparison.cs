@@ -111,7 +111,7 @@ internal sealed class ClockComparison(ManagerView view)
     {
         if (!view.IsHead || view.Current?.Level < FeatureLevel.Countdowns || view.Members.Count == 1) return;
         _round = (_round.Number + 1, now, Math.Clamp(date, 0, Lifetime.LastDate));
-        // The offsets of an earlier head are relative to another clock.
+        // If this node's own offset is not zero, the offsets came from an earlier head, and are relative to its clock.
         if (_offsets.GetValueOrDefault(view.Self) != 0) _offsets.Clear();
         _offsets[view.Self] = 0;
         var offsets =
@@ -122,8 +122,8 @@ internal sealed class ClockComparison(ManagerView view)
     }
 
     /// <summary>
-    /// Records a node's offset and brings the next round forward. A change within the measurement error is ignored, so
-    /// that noise does not alter the text of a warning.
+    /// Records a node's offset. A change within the measurement error is ignored, so that noise does not alter the text
+    /// of a warning. After a real change, the next round starts early, to share the new offset with the members.
     /// </summary>
     private void RecordOffset(NodeId node, long offset, Effects effects)
     {

@@ -19,8 +19,9 @@ internal sealed partial record ConfinedNodes(ViewId View, ulong Revision, NodeSe
 /// resources without waiting for confined nodes to be fenced, because their fence devices may be lost with their site.
 /// </summary>
 /// <remarks>
-/// The configuration alone does not prove confinement, because a resource may have been given its scope while it ran
-/// elsewhere. Once a node has reported all such resources stopped, only a new revision can start one there.
+/// The configuration alone does not prove confinement. A resource may have been given its <c>quorum-scope</c> while it
+/// ran outside that zone. But once a node has reported all resources of other zones as stopped, it stays confined
+/// until a new revision changes the scopes.
 /// <para>
 /// The head of the view (its oldest member, which is the coordinator if there is quorum) computes the set from the
 /// members' reports, and sends it to them. Members keep that copy, because the coordinator may be lost with a site.
@@ -68,7 +69,8 @@ internal sealed class ConfinementTracker(ManagerView view)
 
     public void OnReconfigured(ClusterConfiguration previous, Effects effects)
     {
-        // The set stays valid only if the scopes do. If this node has skipped a revision, that one may have had any.
+        // The set stays valid only if the scopes are unchanged. If this node has skipped a revision, it cannot know
+        // that, because the skipped revision may have had other scopes.
         var keepsScopes = Revision == previous.Agreed.Number + 1 && PreservesScopes(previous, view.Configuration);
         _confinedNodes = keepsScopes ? _confinedNodes & view.Configuration.AllNodes : NodeSet.Empty;
         _membersNeedingCopy = view.Members;
@@ -114,8 +116,8 @@ internal sealed class ConfinementTracker(ManagerView view)
             runningForeignResources |= notStopped - table.In(member.Index, ResourceState.Unknown);
         }
 
-        // A member becomes confined once all resources of other zones are stopped on it, and stays so until one is seen
-        // active there. An unknown state changes nothing.
+        // A member becomes confined once all resources of other zones are stopped on it. It stays confined until such a
+        // resource is seen active there. A resource in the state Unknown neither proves nor disproves confinement.
         var nodes = (_confinedNodes - runningForeignResources) | (view.Members - notProvenConfined);
         // A changed set goes to all members, and an unchanged one only to those whose copy may differ.
         var receivers = (nodes == _confinedNodes ? _membersNeedingCopy : view.Members) - view.Self;

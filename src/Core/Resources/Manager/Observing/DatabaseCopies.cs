@@ -64,9 +64,9 @@ internal sealed class DatabaseCopies(
             : null;
 
     /// <summary>
-    /// Where the data is, if copies run with the parameters of an upgrade that has ended without new data; otherwise
-    /// null. The change of parameters may have been under way when another operator cancelled the upgrade (scenario
-    /// <c>a-late-change-of-version-is-undone</c>).
+    /// Where the data is, if it is "stranded": the copies run with the parameters of a newer version, but no upgrade
+    /// has produced data for that version. Otherwise null. That happens if one operator cancels an upgrade while
+    /// another operator's change of the parameters is under way (scenario <c>a-late-change-of-version-is-undone</c>).
     /// </summary>
     public ServerPlace? StrandedDataPlace => state.Record switch
     {
@@ -144,6 +144,7 @@ internal sealed class DatabaseCopies(
         var walEnd = copy.Data == CopyData.Whole ? copy.Position : default;
         var isRunning = phase is not (CopyPhase.Offline or CopyPhase.Stopped);
         var fault = isRunning ? copy.Fault : "";
+        // IsSource says that the server accepts connections, so that another copy could fetch WAL from it.
         if (fault == "" && phase == CopyPhase.Streaming && !copy.IsSource) fault = "it admits no session";
         return new CopySummary(
             cluster.NameOf(node), role, phase, walEnd.Timeline, walEnd.Lsn,
@@ -167,6 +168,7 @@ internal sealed class DatabaseCopies(
         ResourceState.Promoted when state.ReportOf(node) is { Copy.Server: ServerState.Down } => CopyPhase.Stopped,
         ResourceState.Promoted => CopyPhase.Running,
         ResourceState.Starting => CopyPhase.Starting,
+        // The node has not reported the instance yet, so trust the agents' reports on who is the primary.
         ResourceState.Unknown when state.ServingPrimary?.Node == node => CopyPhase.Running,
         ResourceState.Started or ResourceState.Promoting or ResourceState.Demoting or ResourceState.Unknown =>
             GetStandbyPhase(node, GetReportedCopy(node)),

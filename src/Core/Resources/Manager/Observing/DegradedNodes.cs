@@ -39,10 +39,11 @@ internal sealed class DegradedNodes(ManagerView view)
         var symptomatic = HandoverDelay > TimeSpan.Zero
             ? connectivity.SlowDisks | FindNodesWithOtherSymptoms(connectivity)
             : NodeSet.Empty;
-        // If all nodes have symptoms, blame none. Otherwise resources would leave the node that noticed first
-        // (scenario no-resource-moves-when-all-disks-are-slow).
-        if (symptomatic.Contains(connectivity.Hears + connectivity.Self)) symptomatic = NodeSet.Empty;
-        symptomatic &= view.Configuration.AllNodes; // Liveness may have yet to learn of a removal.
+        // If all nodes that this node hears have symptoms, blame none. Otherwise resources would leave the node that
+        // noticed first (scenario no-resource-moves-when-all-disks-are-slow).
+        var doAllHaveSymptoms = symptomatic.Contains(connectivity.Hears + connectivity.Self);
+        if (doAllHaveSymptoms) symptomatic = NodeSet.Empty;
+        symptomatic &= view.Configuration.AllNodes; // The connectivity report may still list a removed node.
         symptomatic.MakeRoomIn(ref _symptomChanges);
         var changedNodes = (symptomatic - _withSymptoms) | (_withSymptoms - symptomatic);
         foreach (var node in changedNodes)
@@ -78,9 +79,11 @@ internal sealed class DegradedNodes(ManagerView view)
         var symptomatic = NodeSet.Empty;
         foreach (var node in heard)
         {
-            var badLinks = connectivity.BadLinksOf(node, heard, heard);
+            var badLinks = connectivity.BadLinksOf(node, peers: heard, witnesses: heard);
+            // "Many" means at least two links, and links to at least half of the heard nodes.
             var hasManyBadLinks = badLinks.Count > 1 && 2 * badLinks.Count >= heard.Count;
             if (hasManyBadLinks) symptomatic += node;
+            // Said holds the content of each node's last heartbeat.
             if (connectivity.Said[node.Index].HasSlowProcessor) symptomatic += node;
         }
 

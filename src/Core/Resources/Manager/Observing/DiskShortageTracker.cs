@@ -31,7 +31,8 @@ internal sealed class DiskShortageTracker(ClusterConfiguration configuration, Di
 
     private static readonly TimeSpan SettleTime = 3 * DiskMeasured.Interval;
 
-    // Whether the attributes have been current once. Until then, changes take effect without the settling time.
+    // Whether the node attributes have been up to date at least once. Until then this node is only catching up on past
+    // changes, so they take effect without the settling time.
     private bool _wereAttributesCurrent = previous?._wereAttributesCurrent ?? false;
 
     // Whether Full has changed since the timer was last set.
@@ -71,7 +72,7 @@ internal sealed class DiskShortageTracker(ClusterConfiguration configuration, Di
         }
 
         _hasFullSetChanged |= Full != before;
-        // Once the attributes have been current, only OnSettled updates Avoided. Before that, update it at once.
+        // After the catch-up, Avoided changes only when the settling time ends (OnSettled).
         if (_wereAttributesCurrent) return false;
         _wereAttributesCurrent = changed.IsCurrent;
         return UpdateAvoided();

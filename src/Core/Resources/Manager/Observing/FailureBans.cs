@@ -6,8 +6,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Tracks the nodes on which each resource must not start because it has failed there, as recorded by
-/// <see cref="FailureMemory"/>. A daemon that has just started may not have restored its own failures yet, and would
-/// otherwise get the resource again.
+/// <see cref="FailureMemory"/> in node attributes. The nodes report these bans themselves too. But a daemon that has
+/// just started may not have restored its failures yet, and would otherwise get the resource again.
 /// </summary>
 internal sealed class FailureBans(ClusterConfiguration configuration)
 {
@@ -19,15 +19,17 @@ internal sealed class FailureBans(ClusterConfiguration configuration)
     /// <summary>Updates the bans from the failure attributes. Returns true if the bans have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
-        if (changed.IsWhole) Array.Clear(_bans);
+        if (changed.IsWhole) Array.Clear(_bans); // The list has all attributes, and not only the changes.
         foreach (var (name, value) in changed.Changes)
         {
             if (FailureMemory.FindResourceId(name) is not { } id || configuration.FindNode(name.Owner) is not { } node)
                 continue;
             if (configuration.FindResource(id) is not (>= 0 and var resource)) continue;
             Invariant.That(configuration.AllNodes.Contains(node));
+            // A failure bans the resource by itself, or once the fail count reaches migration-threshold (zero: never).
             var threshold = configuration.Resources[resource].MigrationThreshold;
-            var isBanned = FailureMemory.ParseAttribute(configuration.Resources[resource], value, out _) is { } failures
+            var failures = FailureMemory.ParseAttribute(configuration.Resources[resource], value, out _);
+            var isBanned = failures is not null
                 && (failures.Ban != ResourceBan.None || (threshold > 0 && failures.FailCount >= threshold));
             _bans[resource] = isBanned ? _bans[resource] + node : _bans[resource] - node;
         }

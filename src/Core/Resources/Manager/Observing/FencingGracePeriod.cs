@@ -10,11 +10,14 @@ namespace Ocf.Resources;
 /// rejoin.
 /// </summary>
 /// <remarks>
-/// Each new view sets two <see cref="ViewLasted"/> timers. The short one lasts two <c>join</c> intervals, and ends the
-/// grace of the silent nodes. The long one (<c>IsPatienceOver</c>) lasts <c>Timing.Patience</c>, a little over two
-/// token timeouts, or a multiple of that. It ends the grace of the nodes that are still heard. A node whose grace has
-/// ended is called missed, and is in <see cref="GraceExpired"/>. Nodes that were never seen have a separate timer,
-/// <c>dc-deadtime</c>.
+/// Each new view sets two <see cref="ViewLasted"/> timers:
+/// 1. The short timer lasts two <c>join</c> intervals. It ends the grace period of the silent nodes.
+/// 2. The long timer (<c>IsPatienceOver</c>) ends the grace period of the nodes that are still heard. It lasts
+/// <c>Timing.Patience</c>, which is a little over two token timeouts, or longer with a slow disk or bad links.
+/// <para>
+/// A node whose grace period has ended is called "missed", and is in <see cref="GraceExpired"/>. Nodes that were never
+/// seen have a separate timer, <c>dc-deadtime</c>.
+/// </para>
 /// </remarks>
 internal sealed class FencingGracePeriod(ManagerView view)
 {
@@ -92,7 +95,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
 
     /// <summary>
     /// Starts the grace period for the nodes outside a new view. A missed node that is still heard gets a new grace
-    /// period, because it may have been kept out by a node that is not in this view.
+    /// period, because the node that kept it out of the previous view may not be in the new one.
     /// </summary>
     public void BeginView(View newView, Effects effects)
     {
@@ -199,9 +202,9 @@ internal sealed class FencingGracePeriod(ManagerView view)
     }
 
     /// <summary>
-    /// Exempts from fencing the dismissed nodes: those that are being removed, and that no view may admit any more.
-    /// They were off, and have been in no quorate view since. But after a withdrawn proposal, fencing no longer knows
-    /// that they are off, so without this exemption it would power off a removed node
+    /// Exempts from fencing the dismissed nodes: nodes that are being removed, and that no view may admit any more.
+    /// They were known off, and have been in no quorate view since. But if such a node tries to join and the proposed
+    /// view is withdrawn, fencing forgets that it was off. Without this exemption, it would then be powered off
     /// (scenario <c>a-node-that-joins-again-holds-up-its-removal</c>).
     /// </summary>
     private bool OnDismissed(NodesDismissed dismissed)
@@ -288,7 +291,8 @@ internal sealed class FencingGracePeriod(ManagerView view)
         // which of them are really gone.
         if (!_isShortGraceOver || !view.IsQuorate || view.Current is null) return false;
         var lost = view.Configuration.AllNodes - view.Members - _restarting - _dismissed;
-        if (GraceExpired.Contains(lost)) return false; // All of them are missed already.
+        var areAllAlreadyMissed = GraceExpired.Contains(lost);
+        if (areAllAlreadyMissed) return false;
         // A returning node is heard again, though not yet for long enough to be in _heard.
         var silent = lost - _heard - (_connectivity?.Returning ?? NodeSet.Empty);
         var isWaitOver = _isLongGraceOver && !IsAnyMemberInNewerView();
@@ -300,8 +304,9 @@ internal sealed class FencingGracePeriod(ManagerView view)
     }
 
     /// <summary>
-    /// Whether a member reports that it is in a newer view. A lost node that is heard may be in that view too, and give
-    /// it quorum (a-node-that-reaches-both-partitions-is-not-fenced).
+    /// Whether a member's heartbeat shows that it has moved on to a newer view. A node that seems lost here, but is
+    /// still heard, may be in that view and give it quorum, so it must not be fenced
+    /// (scenario <c>a-node-that-reaches-both-partitions-is-not-fenced</c>).
     /// </summary>
     private bool IsAnyMemberInNewerView()
     {
