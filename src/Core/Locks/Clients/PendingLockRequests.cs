@@ -95,7 +95,7 @@ internal sealed class PendingLockRequests(
     public void Release(OwnLock ownLock, bool isClean, Effects effects)
     {
         foreach (var child in ownLock.CopyChildren()) Release(child, isClean && !child.IsOrphan, effects);
-        // Releasing the last child of an orphaned parent has released the parent too; see ReleaseIfUnneeded.
+        // If this lock is an orphan, releasing its last child above may have released this lock too.
         if (ownLock.IsRemoved) return;
         Invariant.That(!ownLock.HasChildren);
 
