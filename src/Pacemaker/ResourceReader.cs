@@ -3,6 +3,10 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>Reads the resources of a CIB, and merges each template into the resources that use it.</summary>
+/// <remarks>
+/// <c>IgnoreAttributes</c> marks XML attributes as deliberately unused, so that they are not reported as unsupported,
+/// and returns the element. A "block" is one set of name-value pairs.
+/// </remarks>
 internal sealed class ResourceReader(AttributeReader attributeReader, CibElement? configuration, bool isFromPacemaker3)
 {
     private readonly Dictionary<string, CibElement> _templates = new(StringComparer.Ordinal);
@@ -57,7 +61,9 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
     {
         var values = meta.Concat(attributeReader.ReadBlocks(configuration?.Child("rsc_defaults"), "meta_attributes"))
             .SelectMany(block => block.Values).ToLookup(pair => pair.Key, pair => pair.Value);
-        return !values.Contains("globally-unique") && Written.Score(values["clone-node-max"].FirstOrDefault("1")) > 1;
+        if (values.Contains("globally-unique")) return false;
+        var instancesPerNode = Written.Score(values["clone-node-max"].FirstOrDefault("1"));
+        return instancesPerNode > 1;
     }
 
     private static AttributeBlock CreateBlock(string name, string value) =>
@@ -107,9 +113,7 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
         attributeReader.RecordOrigin(element, new OperationDefinition(
             element.IgnoreAttributes("description", "start-delay", "interval-origin", "record-pending").Id,
             element.Text("name"),
-            // The interval, in milliseconds. One that is not a valid duration is parsed leniently instead.
-            (long?)element.Value("interval", CibValue.ParseDuration)?.TotalMilliseconds
-                ?? Math.Clamp(Written.Milliseconds(element.Peek("interval") ?? ""), 0, int.MaxValue),
+            ReadIntervalMilliseconds(element),
             AttributeReader.ReadRole(element, "role"),
             element.Value("enabled", CibValue.ParseBoolean) ?? true,
             element["on-fail"],
@@ -118,4 +122,12 @@ internal sealed class ResourceReader(AttributeReader attributeReader, CibElement
         {
             Parameters = attributeReader.ReadBlocks(element, "instance_attributes"),
         });
+
+    /// <summary>Reads an operation's interval. A text that is not a valid duration is parsed leniently.</summary>
+    private static long ReadIntervalMilliseconds(CibElement operation)
+    {
+        if (operation.Value("interval", CibValue.ParseDuration) is { } interval)
+            return (long)interval.TotalMilliseconds;
+        return Math.Clamp(Written.Milliseconds(operation.Peek("interval") ?? ""), 0, int.MaxValue);
+    }
 }

@@ -5,7 +5,9 @@ namespace Ocf.Pacemaker;
 /// <summary>Reads the status section of a CIB: node states, operation histories and tickets.</summary>
 /// <remarks>
 /// <c>IgnoreAttributes</c> marks attributes as deliberately unused, so that they are not reported as unsupported.
-/// <c>Number</c> returns zero for a missing attribute. The <c>lrm</c> element of a node holds its operation histories.
+/// An element's indexer returns an attribute or null. For a missing attribute, <c>Text</c> returns its second argument
+/// or an empty string, and <c>Number</c> zero. The <c>lrm</c> element of a node holds its operation histories, which
+/// have already been parsed with <see cref="ReadResource"/>, and are available as <c>Records</c>.
 /// </remarks>
 internal sealed class StatusReader
 {
@@ -103,9 +105,8 @@ internal sealed class StatusReader
     private static int ExpectedCode(ReadOnlySpan<char> key)
     {
         var parts = key.Split(':');
-        // Advance to the third part. A key with fewer parts expects success.
-        return parts.MoveNext() && parts.MoveNext() && parts.MoveNext()
-            ? (int)CibElement.ParseNumber(key[parts.Current])
-            : 0;
+        // A key with fewer parts expects success, which is exit code zero.
+        var hasThirdPart = parts.MoveNext() && parts.MoveNext() && parts.MoveNext();
+        return hasThirdPart ? (int)CibElement.ParseNumber(key[parts.Current]) : 0;
     }
 }

@@ -14,7 +14,8 @@ namespace Ocf.PostgreSql;
 /// <remarks>
 /// The data directory's owner (<c>paths.Owner</c>) is the resource that last started it. It is empty for a server that
 /// the cluster has never managed. The "home" is the agent's own folder beside the data directory, and a keeper is the
-/// agent's process that supervises a running copy.
+/// agent's process that supervises a running copy. A "trial" starts a temporary server with the given settings, to
+/// find out whether PostgreSQL accepts them. Data is "used" unless it is a freshly created, empty database.
 /// </remarks>
 internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
 {
@@ -54,8 +55,9 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         if (HasUnfinishedData) return;
         if (paths.HasData) CheckData();
         else CheckDataFolderIsEmpty();
-        // Used data must already have its WAL in 'waldir'. Skip a running server that has no owner: it may be the
-        // unused one that a package installs, and data can be recognised as unused only once its server is stopped.
+
+        // Used data must already have its WAL in 'waldir'. Skip this check while a server without an owner runs: it may
+        // be the unused one that a package installs, which can be recognised as unused only once it is stopped.
         if (UnlinkedWalFolder is { } folder && HasUsedData && !IsUnownedServerRunning())
             throw WalNotLinkedError(folder);
     }
@@ -107,8 +109,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     private bool IsUnownedServerRunning() => paths.Owner == "" && new Postmaster(paths).Id is not null;
 
     /// <summary>
-    /// Builds the setup for a trial of the new settings. A node without data gets its certificates with its first copy,
-    /// so they cannot be checked there.
+    /// Builds the setup for a trial of the new settings. The trial includes this node's own configuration and files if
+    /// the node has complete, used data. Otherwise the node has no certificates yet, so they cannot be checked.
     /// </summary>
     private TrialSetup BuildTrialSetup()
     {
@@ -183,9 +185,9 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             CheckWalLevelStays();
         }
 
-        // Without the parameter 'port', the data's own configuration must have the default port. But the package of a
-        // second major version is configured with the next free port. That is no error if an upgrade will replace the
-        // setting, which it does even on a node that was down meanwhile.
+        // If the parameter 'port' is unset, the data's own configuration must name the default port. There is one
+        // exception. A package of a second major version configures the next free port, and an upgrade will replace
+        // that setting, even on a node that was down during the upgrade.
         var awaitsUpgrade = new CarriedFiles(paths).AreWaiting || (context.Options.Version is not null && !HasUsedData);
         if (context.Parameter("port") is not null || !File.Exists(paths.Config) || awaitsUpgrade) return;
         var port = _programs.ReadSetting("port", settings.UsableFile);

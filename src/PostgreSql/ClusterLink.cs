@@ -91,7 +91,9 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             : cluster.State.SetAsync(key, value);
         _writes[key] = (sent, value, revision, Stopwatch.GetTimestamp());
         sent.ConfigureAwait(false).GetAwaiter().OnCompleted(wake);
-        // Nobody awaits a write, so the refusal of the previous one is logged now. Without one, last.Sent is null.
+
+        // Nobody awaits a write, so log now if the key's previous write was refused. If there was no previous write,
+        // its tuple has default values, so the task is null.
         if (last.Sent?.Exception?.InnerException is RequestRefusedException refused)
             ServerLog.Write($"the cluster refuses the agent's writes: {refused.Message}");
         return true;
@@ -123,8 +125,9 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     }
 
     /// <summary>
-    /// Watches the database's state. A restarted node may serve an older state than before. So unlike the library's
-    /// watch, this one ends with its connection, and the next begins with a read that includes all committed changes.
+    /// Watches the database's state. The client library's own watch would reconnect and go on, but a restarted node may
+    /// serve an older state than before. So this watch ends with its connection, and <see cref="RepeatAsync"/> starts
+    /// it again, from a state that includes all committed changes.
     /// </summary>
     private async Task WatchStateAsync()
     {

@@ -10,7 +10,8 @@ namespace Ocf.Pacemaker;
 /// </summary>
 /// <remarks>
 /// SBD is Pacemaker's daemon for self-fencing. The "wait" is how long the other nodes wait before they assume that a
-/// lost node has reset itself, and becomes the device's timeout. For a disk, SBD calls it <c>msgwait</c>.
+/// lost node has reset itself, and becomes the device's timeout. For a disk, SBD calls it <c>msgwait</c>. A
+/// <c>Consume…</c> call reads a setting and marks it as translated, whereas <c>Peek</c> only reads it.
 /// </remarks>
 /// <param name="file">The settings of <c>/etc/sysconfig/sbd</c>. Empty if that file was not given.</param>
 /// <param name="options">The cluster properties of the CIB.</param>
@@ -23,10 +24,12 @@ internal sealed class SbdImport(
     public const string TwoNodeWatchdogMessage =
         "watchdogs cannot fence with two_node; use a quorum device or auto-tie-breaker";
 
+    // The option's new and old name. The '|' separates such aliases.
     private const string WatchdogTimeoutOption = "fencing-watchdog-timeout|stonith-watchdog-timeout";
     private const string PlaceholderDisk = "/dev/disk/by-id/REPLACE-ME";
     private const int DefaultWatchdogSeconds = 5;
 
+    /// <summary>Whether the resource, or one inside it, is a fence device that uses an SBD disk.</summary>
     public static bool HasDisk(ResourceDefinition resource) =>
         resource is { Class: "stonith", Type: "external/sbd" or "fence_sbd" } || resource.Children.Any(HasDisk);
 
@@ -43,13 +46,20 @@ internal sealed class SbdImport(
     public static CorosyncSection Parse(string name, string text)
     {
         var section = new CorosyncSection(name, SectionName, Line: 1);
-        foreach (var (index, line) in text.Split('\n').Select(each => each.Split(" #")[0].Trim()).Index())
+        foreach (var (index, rawLine) in text.Split('\n').Index())
         {
+            var line = rawLine.Split(" #")[0].Trim(); // Drops a trailing comment.
             if (line is "" or ['#', ..]) continue;
-            if (line.Split('=', 2) is not [var key, var quoted]) section.SkippedLines.Add(index + 1);
-            else if (quoted.Trim('"', '\'') is not "" and var value)
-                // Taking the last word of the key drops a leading 'export'.
-                section.Set(key.Trim().Split(' ')[^1], value, index + 1);
+            if (line.Split('=', 2) is not [var key, var quoted])
+            {
+                section.SkippedLines.Add(index + 1);
+                continue;
+            }
+
+            // Taking the last word of the key drops a leading 'export'.
+            var variable = key.Trim().Split(' ')[^1];
+            var value = quoted.Trim('"', '\'');
+            if (value != "") section.Set(variable, value, index + 1);
         }
 
         return section;
@@ -82,8 +92,9 @@ internal sealed class SbdImport(
     {
         var id = resource.Id;
         var hasDisk = HasDisk(resource);
-        // There are three cases: SBD's own agent for a disk, Ocf's poison pill agent (which needs no translation), and
-        // a plain watchdog.
+
+        // The device is one of three: SBD's own agent for a disk, whose wait must be estimated; Ocf's poison pill
+        // agent, whose timeout is already the wait; or a plain watchdog, whose wait is a cluster property.
         TimeSpan wait;
         if (hasDisk) wait = EstimateMsgwait(device);
         else if (device.IsPoisonPill) wait = device.Timeout;
@@ -126,8 +137,8 @@ internal sealed class SbdImport(
         2 * TimeSpan.FromSeconds(file.ConsumeNumber("SBD_WATCHDOG_TIMEOUT") ?? DefaultWatchdogSeconds);
 
     /// <summary>
-    /// Estimates msgwait, which is stored only on the disk. Vendors advise a fencing timeout that exceeds it by a
-    /// fifth, so it is five sixths of a configured timeout. With the default timeout, SBD's default is assumed.
+    /// Estimates msgwait, which is stored only on the disk. Vendors advise a fencing timeout of 1.2 times msgwait, so
+    /// the estimate is five sixths of the device's timeout. If that timeout is the default, SBD's default is assumed.
     /// </summary>
     private TimeSpan EstimateMsgwait(FencingDevice device) => device.Timeout == ClusterProperties.Default.FencingTimeout
         ? GetDefaultWait()
@@ -136,7 +147,8 @@ internal sealed class SbdImport(
     /// <summary>Raises a wait to the minimum that Ocf's watchdog fencing needs, and reports if it does so.</summary>
     private TimeSpan RaiseToMinimum(TimeSpan wait, bool isPill, Action<string> report)
     {
-        // Every wait must last a number of tokens. A plain watchdog in a cluster with a witness may need longer.
+        // The wait must last at least LeastTokens token timeouts. In a cluster with a witness, a plain watchdog must
+        // also outlast the wait for that witness.
         var tokenMinimum = cluster.Timing.Token * WatchdogTimes.LeastTokens;
         var minimum = !isPill && cluster.Quorum.Witness is { } witness
             ? WatchdogTimes.GetMinimumWaitWithWitness(witness, cluster.Timing)

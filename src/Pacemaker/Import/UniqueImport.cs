@@ -3,7 +3,10 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Translates globally unique clones and bundles into a <see cref="UniqueClone"/>.</summary>
+/// <summary>
+/// Translates Pacemaker's globally unique clones, whose instances differ from each other, and its bundles, which are
+/// replicated containers, into a <see cref="UniqueClone"/>. The "pattern" is the group that each instance runs.
+/// </summary>
 internal static class UniqueImport
 {
     /// <summary>Builds a globally unique clone of <paramref name="pattern"/> from its meta attributes.</summary>
@@ -17,15 +20,13 @@ internal static class UniqueImport
         return new UniqueClone(pattern, max, nodeMax)
         {
             IsOrdered = meta.ConsumeBoolean("ordered", defaultValue: false),
-            PromotedMax = isPromotable
-                ? Math.Max(
-                    1, meta.ConsumeClampedInteger(ResourceImport.PromotedMaxOption, defaultValue: 1, min: 0, max))
-                : 0,
-            PromotedNodeMax = isPromotable
-                ? Math.Max(1,
-                    meta.ConsumeClampedInteger(ResourceImport.PromotedNodeMaxOption, defaultValue: 1, min: 0, nodeMax))
-                : 1,
+            PromotedMax = isPromotable ? ConsumePromotedLimit(ResourceImport.PromotedMaxOption, max) : 0,
+            PromotedNodeMax = isPromotable ? ConsumePromotedLimit(ResourceImport.PromotedNodeMaxOption, nodeMax) : 1,
         };
+
+        // A configured limit of zero is accepted, but becomes 1.
+        int ConsumePromotedLimit(string option, int upperLimit) =>
+            Math.Max(1, meta.ConsumeClampedInteger(option, defaultValue: 1, min: 0, upperLimit));
     }
 
     /// <summary>Converts a bundle to a group with one resource, which runs the container.</summary>
@@ -72,6 +73,8 @@ internal static class UniqueImport
             ledger.Add(
                 bundle.Id, ImportImpact.Placement,
                 $"promoted-max={container.PromotedMax} of {bundle.Id} is left out: replicas have no roles here");
+
+        // These two attributes only matter if the replicas have addresses, so they need no remark otherwise.
         if (container.FirstAddress is null)
             ledger.ElementOf(bundle.Id)?.Child("network")?.IgnoreAttributes("host-netmask", "host-interface");
     }

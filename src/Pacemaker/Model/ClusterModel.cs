@@ -3,9 +3,9 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// The typed configuration that the doctor's checks examine. It is built from the scheduler's input, to which both a
-/// CIB and a cluster file are converted. In that input, templates, references and patterns are resolved, and actions
-/// and roles have their defaults.
+/// The configuration in the form that the checks of <c>ocf doctor</c> examine. It is built from the scheduler's input,
+/// to which both a Pacemaker CIB and a cluster file are converted. In that input, templates, references and patterns
+/// are resolved, and actions and roles have their defaults.
 /// </summary>
 internal sealed class ClusterModel
 {
@@ -55,6 +55,7 @@ internal sealed class ClusterModel
     /// </summary>
     public OrderGraph PlannedOrder => field ??= BuildOrderGraph(order => order.Kind != OrderKind.Serialize);
 
+    /// <summary>Which resources the colocations force onto the same node.</summary>
     public SharedNodes SharedNodes => field ??= new SharedNodes(_resources.Count, Colocations);
 
     public string? FindOption(string name) => Input.Options.ValueOf(name);

@@ -3,8 +3,9 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Breaks orders and colocations, with their sets and tags, into links between two lists of resources. The lists are
-/// not multiplied out into pairs, because two large sets have millions of those.
+/// Breaks order and colocation constraints into links between two lists of resources. A constraint either names two
+/// resources, or has a series of resource sets. The lists are not multiplied out into pairs, because two large sets
+/// would give millions of pairs.
 /// </summary>
 /// <param name="resolve">Finds the resources that ids stand for.</param>
 internal sealed class ConstraintLinks(Func<IEnumerable<string>, List<ModelResource>> resolve)
@@ -22,7 +23,8 @@ internal sealed class ConstraintLinks(Func<IEnumerable<string>, List<ModelResour
             yield return new(order, [first], ActionOf(set), [then], ActionOf(set));
         foreach (var (set, next) in order.Sets.Zip(order.Sets.Skip(1)))
         {
-            // If any one resource of a set is enough, the next set is not certain to wait for a particular one.
+            // Without RequireAll, the next set waits for any one resource of this set. No particular resource is then
+            // certain to be waited for, unless the set has only one.
             if (set.RequireAll || resolve(set.Resources).Count == 1)
                 yield return new(order, TrailingResources(set), ActionOf(set), LeadingResources(next), ActionOf(next));
         }
@@ -80,7 +82,10 @@ internal sealed record ColocationLink(
     ColocationConstraint Colocation, int Score, IReadOnlyList<ModelResource> Dependents, Role DependentRole,
     IReadOnlyList<ModelResource> Primaries, Role PrimaryRole)
 {
-    /// <summary>Whether it demands the same node, and not only the same value of a node attribute.</summary>
+    /// <summary>
+    /// Whether the colocation is mandatory and demands the same node, and not only the same value of a node attribute.
+    /// The attribute <c>#uname</c> is the node's name.
+    /// </summary>
     public bool DemandsSameNode => Score >= Resources.Score.Infinity && Colocation.NodeAttribute is null or "#uname";
 
     public IEnumerable<(ModelResource Dependent, ModelResource Primary)> Pairs =>

@@ -46,7 +46,8 @@ internal sealed class DirectedGraph
         var groups = Enumerable.Range(0, queries.Count)
             .GroupBy(i => queries[i].Sources)
             .Where(queryGroup => queryGroup.Key.Length > 0);
-        // Edges never lead to a lower component number, so a group's paths all lie between First and Last.
+        // Edges never lead to a lower component number. So only the components from a group's lowest source (First) to
+        // its highest target (Last) matter. If that range is empty, the group's answers stay false.
         var orderedGroups = groups
             .Select(queryGroup => (
                 Questions: queryGroup,
@@ -58,10 +59,14 @@ internal sealed class DirectedGraph
         {
             var first = pass[0].First;
             var last = pass.Max(each => each.Last);
+
+            // Mark the sources of each group with the group's bit, and spread the bits along the edges.
             foreach (var (bit, each) in pass.Index())
             foreach (var source in each.Questions.Key.Select(ComponentOf).Where(component => component <= last))
                 reached[source] |= 1UL << bit;
             Propagate(reached, first, last);
+
+            // A query has a path if its group's bit has arrived at its target.
             foreach (var (bit, each) in pass.Index())
             foreach (var i in each.Questions)
                 answers[i] = (reached[ComponentOf(queries[i].Target)] & (1UL << bit)) != 0;
@@ -71,10 +76,14 @@ internal sealed class DirectedGraph
         return answers;
     }
 
+    /// <summary>Kosaraju's first pass: returns the vertices with the one that a search finishes last on top.</summary>
     private static Stack<int> ReversePostorder(List<int>?[] successors)
     {
         var finished = new Stack<int>();
         var isSeen = new bool[successors.Length];
+
+        // A vertex is pushed once to be visited. It is pushed again as finished, below its successors, so that this
+        // entry comes up after all of them.
         var pending = new Stack<(int Vertex, bool IsFinished)>(
             Enumerable.Range(0, successors.Length).Select(vertex => (vertex, false)));
         while (pending.TryPop(out var next))
@@ -89,6 +98,9 @@ internal sealed class DirectedGraph
         return finished;
     }
 
+    /// <summary>
+    /// Kosaraju's second pass: the unnumbered vertices that lead to a root, taken in the given order, are a component.
+    /// </summary>
     private static int[] NumberComponents(Stack<int> reversePostorder, List<int>?[] predecessors)
     {
         const int none = -1;

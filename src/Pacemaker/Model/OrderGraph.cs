@@ -66,6 +66,7 @@ internal sealed class OrderGraph
     /// </summary>
     private void AddImpliedOrders(ModelResource resource)
     {
+        // A group is ordered unless its meta attribute 'ordered' says false.
         var isOrderedGroup = resource.Kind == ResourceKind.Group
             && CibValue.ParseBoolean(resource.Definition.Meta.ValueOf("ordered") ?? "") != false;
         var isPromotable = resource.IsPromotable;
@@ -80,6 +81,8 @@ internal sealed class OrderGraph
             }
 
             if (!isOrderedGroup) continue;
+
+            // Members start and promote from the first to the last, and stop and demote in reverse.
             foreach (var (earlier, later) in resource.Children.Zip(resource.Children.Skip(1)))
                 _edges.Add(action is "start" or "promote"
                     ? (EndVertex(earlier, action), BeginVertex(later, action))
@@ -116,6 +119,7 @@ internal sealed class OrderGraph
 
     private int BeginVertex(ModelResource resource, string action) => GetOrAddVertex((resource.Index, action, false));
 
+    /// <summary>Returns the vertex at which an action ends. For a primitive, that is also where it begins.</summary>
     private int EndVertex(ModelResource resource, string action) =>
         GetOrAddVertex((resource.Index, action, resource.Children.Count > 0));
 

@@ -8,6 +8,10 @@ namespace Ocf.Pacemaker;
 /// Parses the output of <c>pcs config</c> into a CIB, for the importer. It reads the layouts of pcs 0.9 to 0.12, and
 /// also a text that has only some of the sections.
 /// </summary>
+/// <remarks>
+/// The text is a tree of lines of the form <c>LABEL: REST</c>. <c>Consume</c> returns the child lines with the given
+/// labels and marks them as read, so that the lines that remain unread can be reported to the user.
+/// </remarks>
 internal sealed partial class PcsConfig
 {
     private readonly PcsDraft _draft = new();
@@ -91,15 +95,23 @@ internal sealed partial class PcsConfig
     private void ReportMissingNodeAttributes()
     {
         if (_draft.Section("nodes").Elements().Any(node => node.HasElements)) return;
-        // Attributes whose names begin with '#' are built in, so they need no definition.
-        var attributeUsers = _draft.Section("constraints").Descendants()
-            .Where(each => each.AttributeText("attribute") + each.AttributeText("node-attribute") is [not '#', ..])
+        var attributeUsers = _draft.Section("constraints").Descendants().Where(UsesCustomAttribute)
             .Concat(_draft.Section("resources").Descendants("utilization"));
-        foreach (var each in attributeUsers.Take(1))
+        if (attributeUsers.FirstOrDefault() is { } each)
             _draft.AddRemark(
                 CibWord.SourceOf(each), Setup,
                 "'pcs config' prints no attributes or capacities of nodes; if they have permanent ones, append the "
                 + "output of 'pcs node attribute' and 'pcs node utilization'");
+    }
+
+    /// <summary>
+    /// Whether the element names a node attribute that needs a definition, as one that begins with '#' does not. A
+    /// rule's expression names it in <c>attribute</c>, and a colocation in <c>node-attribute</c>.
+    /// </summary>
+    private static bool UsesCustomAttribute(XElement element)
+    {
+        var attributeName = element.AttributeText("attribute") + element.AttributeText("node-attribute");
+        return attributeName is [not '#', ..];
     }
 
     private void ReadNodes(PcsLine section)
@@ -107,8 +119,9 @@ internal sealed partial class PcsConfig
         var lines = section.Consume("").Prepend(section);
         foreach (var name in lines.SelectMany(line => line.SplitWords().TakeAll(_ => true)))
         {
-            // Corosync may know the same nodes by other names. Pacemaker's names come later, and replace them.
-            if (section.Label == "Pacemaker Nodes" && !section.IsRead) _draft.Section("nodes").RemoveNodes();
+            // Corosync may know the same nodes by other names. Pacemaker's list comes later, and replaces Corosync's.
+            var isFirstName = !section.IsRead;
+            if (section.Label == "Pacemaker Nodes" && isFirstName) _draft.Section("nodes").RemoveNodes();
             section.IsRead = true;
             _draft.Setup.Nodes[name.Text] = [];
             _draft.GetOrAddNode(name);

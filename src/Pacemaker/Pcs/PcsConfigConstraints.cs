@@ -33,6 +33,10 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         return rule.HasElements ? rule : throw line.Whole.Fault("no expression is indented below this rule");
     }
 
+    /// <summary>
+    /// Reads the constraints below a heading. "Resource Sets" is a subheading. "Resource" and "Resource pattern" begin
+    /// the locations of one resource in the old layout. A line without a label is one constraint.
+    /// </summary>
     public void Read(PcsLine section)
     {
         foreach (var line in section.Consume("", "Resource Sets", "Set Constraint", "Resource", "Resource pattern"))
@@ -96,7 +100,8 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         ParseUnlabelledStrength(words, constraint);
         return constraint;
 
-        // Parses "[ACTION or ROLE] [resource] ID" into the attributes that begin with the name. Roles are capitalized.
+        // Parses one side of the constraint, "[ACTION or ROLE] [resource] ID". The id goes into the attribute with the
+        // given name, and the action or role into NAME-action or NAME-role. A role is recognized by its capital letter.
         void ParseSide(string name)
         {
             // pcs omits an action that the CIB lacks. In Pacemaker the second action then defaults to the first.
@@ -185,6 +190,8 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
                 .ToList();
             set.Add(members.Select(member => member.Element("resource_ref", ("id", member.Text))));
             constraint.Add(set);
+
+            // Some versions of pcs sort a set by name when they print it, so a sorted set may have lost its real order.
             var doesOrderMatter = kind is "rsc_order" or "rsc_colocation" && members.Count > 1
                 && CibValue.ParseBoolean(set.AttributeText("sequential")) != false;
             var sortedMembers = members.OrderBy(member => member.Text, StringComparer.Ordinal);

@@ -2,7 +2,12 @@ using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Parses the resources and fence devices in the output of <c>pcs config</c> into a draft.</summary>
+/// <summary>Parses the resources and fence devices in the output of <c>pcs config</c> into a draft of a CIB.</summary>
+/// <remarks>
+/// A line has the form <c>LABEL: REST</c>, and its children are the lines indented below it. <c>Consume</c> returns the
+/// matching children and marks them as read; unread lines are reported later. A "pair" is a word <c>NAME=VALUE</c>.
+/// Older releases of pcs print most things on one line (the old layout), and newer ones in blocks (the new layout).
+/// </remarks>
 internal sealed class PcsConfigResources(PcsDraft draft)
 {
     /// <summary>
@@ -10,7 +15,8 @@ internal sealed class PcsConfigResources(PcsDraft draft)
     /// </summary>
     public void ReadMembers(PcsLine parent, XElement container)
     {
-        // A device in a group or clone is printed there, and again among the devices. The repetition is skipped.
+        // A device in a group or clone is printed there, and again among the devices. Consume the repetition and drop
+        // its children, so that it is neither added twice nor reported as unread.
         if (parent.Label == "Stonith Devices")
             foreach (var duplicate in parent.Consume(line => IsDeviceDefinedElsewhere(line, container)))
                 duplicate.Children.Clear();
@@ -60,6 +66,8 @@ internal sealed class PcsConfigResources(PcsDraft draft)
         var (id, pairs) = line.ParseNameAndPairs();
         var set = line.Whole.Element(kind, ("id", id?.Text));
         set.Add(line.Consume("Rule").Select(PcsConfigConstraints.ParseRule));
+
+        // Without an id, this is the old layout, whose pairs are the attributes. After an id, they are set options.
         if (id is null) set.SetPairs(pairs);
         else set.WithOptions(pairs);
         set.SetPairs(line.ConsumePairs());
@@ -76,6 +84,8 @@ internal sealed class PcsConfigResources(PcsDraft draft)
         foreach (var line in list.Rest.Text == "" ? lines : lines.Prepend(list))
         {
             var (name, pairs) = line.ParseNameAndPairs(hasId: true);
+
+            // A block begins with "ACTION: ID". A line of the old layout begins with the action, and has no label.
             var isBlock = line != list && line.Label != "";
             if (isBlock && name is not null) pairs.Add(name.WithText($"id={name.Text}"));
             var action = isBlock ? line.Whole.WithText(line.Label) : name;

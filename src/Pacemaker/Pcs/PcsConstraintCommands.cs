@@ -17,8 +17,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     /// <returns>False if the command is unknown.</returns>
     public bool Apply()
     {
-        if (words.TakePhrase("remove|delete") || words.TakePhrase("location remove|delete"))
-            words.TakeAll(_ => true).Select(id => draft.Get(id, Kinds)).Distinct().Remove();
+        if (words.TakePhrase("remove|delete") || words.TakePhrase("location remove|delete")) RemoveConstraintsById();
         else if (words.TakePhrase("order remove|delete"))
             draft.Section("constraints").Elements("rsc_order")
                 .RemoveReferencesTo(words.TakeAll(_ => true).Select(word => word.Text));
@@ -30,6 +29,12 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         else return false;
 
         return true;
+    }
+
+    private void RemoveConstraintsById()
+    {
+        var ids = words.TakeAll(_ => true);
+        ids.Select(id => draft.Get(id, Kinds)).Distinct().Remove();
     }
 
     /// <summary>Adds an order, a colocation or a ticket constraint.</summary>
@@ -96,12 +101,13 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     /// <summary>Parses a rule, which replaces the node and score of the location. Returns the location.</summary>
     private XElement AddRule(XElement location)
     {
-        // The options come first. A word with a blank before its '=' is no option, and belongs to the rule.
+        // The options come first. A quoted rule such as "date-spec hours=9" is one word with an '=' too, but it has a
+        // blank before the '='.
         var options = words.TakeAll(word => word.IsPair && !word.Name.Contains(' '));
         var rule = words.TakeRule(words.Keyword);
         foreach (var pair in options)
         {
-            // Early guides give the name of a node attribute as the score.
+            // Early guides write score=ATTRIBUTE, with the name of a node attribute in place of a number.
             var namesScoreAttribute = pair is { Name: "score", Value: [>= 'a' and <= 'z', ..] }
                 && CibValue.ParseScore(pair.Value) is null;
             if (pair.Name == "constraint-id") location.SetAttributeValue("id", pair.Value);

@@ -79,6 +79,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
             else if (keyword.Is("group")) group = words.TakeName("a group");
             else if (keyword.Is("bundle")) bundle = TakeResource("bundle");
             else clone = TakeClone(keyword, TakeId());
+
+        // Apply --disabled to the outermost element that this command creates.
         if (flags.Consume("--disabled") is { } flag)
             (clone ?? primitive).SetPairsIn(MetaAttributes, flag.WithText("target-role=Stopped"));
         draft.Add(bundle ?? Resources, primitive);
@@ -116,8 +118,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         var lacksMonitor = operations.Elements().All(each => each.AttributeText("name") != "monitor");
         if (lacksMonitor) operations.Add(id.Element("op", ("name", "monitor"), ("interval", "60s")));
         if (!usesDefaultOperations) return;
-        // These checks cannot judge the resource, because pcs would add operations to it. The list is still empty for
-        // the first such resource, so the assumption is reported only once.
+        // pcs would add operations to this resource, so the doctor's checks of its operations must skip it. The list of
+        // skipped checks is still empty for the first such resource, so the assumption is reported only once.
         if (draft.SkippedChecks.Count == 0)
             draft.AddAssumption(
                 id, ImportImpact.Operation,
@@ -186,8 +188,9 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     }
 
     /// <summary>
-    /// Sets or removes a meta attribute of the named resources. A removal applies to both a clone and its resource, and
-    /// 'manage' applies to all containers and members.
+    /// Sets a meta attribute of the named resources from <c>NAME=VALUE</c>. An empty value removes the attribute, also
+    /// from the clone or bundle around the resource and from the resource inside a clone or bundle. <c>is-managed</c>
+    /// is removed from all ancestors and descendants.
     /// </summary>
     private void SetMeta(string setting)
     {
@@ -200,7 +203,6 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
                 continue;
             }
 
-            // The empty value removes the attribute, also from the containers and members that it may come from.
             var related = resource.AncestorsAndSelf().Concat(resource.Descendants()).Where(each =>
                 each == resource || pair.Name == "is-managed" || Wraps(each, resource) || Wraps(resource, each));
             related.Elements(MetaAttributes).ToList().ForEach(set => set.SetPairs(pair));
@@ -215,6 +217,8 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     {
         draft.Section("constraints").Elements()
             .RemoveReferencesTo(resource.DescendantsAndSelf().Select(each => each.AttributeText("id")));
+
+        // A move to nowhere removes the resource, and deletes a container that it leaves empty.
         Move(resource, insert: _ => { });
     }
 

@@ -16,13 +16,21 @@ internal static partial class PcsRules
         var words = new CibStatement([keyword, .. tokens]);
         var parsed = ParseJoinedOperands(words, depth: 0);
         if (words.Next is not null) throw words.Expected("'and' or 'or'");
-        var rule = parsed.Name == "rule" ? parsed : keyword.Element("rule");
-        if (rule != parsed) rule.Add(parsed);
-        // A joined rule is created with the score 0, but the score of the outermost rule is up to the caller.
+
+        // Several operands are already joined in a rule element. A single expression must be wrapped in one.
+        var isJoined = parsed.Name == "rule";
+        var rule = isJoined ? parsed : keyword.Element("rule");
+        if (!isJoined) rule.Add(parsed);
+
+        // A joined rule is created with the score 0. Remove that, because the caller sets the outermost rule's score.
         rule.SetAttributeValue("score", null);
         return rule;
     }
 
+    /// <summary>
+    /// Parses one expression: <c>date …</c>, <c>date-spec …</c>, <c>ATTRIBUTE COMPARISON [TYPE] VALUE</c>,
+    /// <c>defined|not_defined ATTRIBUTE</c>, <c>op NAME [interval=…]</c> or <c>resource STANDARD:PROVIDER:TYPE</c>.
+    /// </summary>
     public static XElement TakeExpression(this CibStatement words)
     {
         var first = words.TakeName("an expression, such as '#uname eq NODE'");
@@ -42,7 +50,10 @@ internal static partial class PcsRules
         if (!first.Is("defined", "not_defined", "op", "resource")) throw words.Expected("lt, gt, lte, gte, eq or ne");
         var name = words.Take("a name").Text;
         if (first.Is("op")) return words.ParseOptions(first.Element("op_expression", ("name", name)), "interval");
-        if (!first.Is("resource")) return first.Element("expression", ("operation", first.Text), ("attribute", name));
+        var testsDefinition = first.Is("defined", "not_defined");
+        if (testsDefinition) return first.Element("expression", ("operation", first.Text), ("attribute", name));
+
+        // What remains is 'resource'. An empty part of the agent's name matches any value.
         var parts = name.Split(':', 3).Select(part => part == "" ? null : part).ToList();
         if (parts is not [var standard, var provider, var type])
             throw first.Fault("write the agent as [STANDARD]:[PROVIDER]:[TYPE]");
@@ -57,6 +68,7 @@ internal static partial class PcsRules
         var left = ParseOperand(words, depth);
         while (words.TakeKeyword("and", "or") is { } booleanOperator)
         {
+            // If the operator differs from the previous one, everything so far becomes the first operand of a new rule.
             if (left.AttributeText("boolean-op") != booleanOperator.Text)
             {
                 var outer = booleanOperator.Element("rule", ("boolean-op", booleanOperator.Text), ("score", "0"));
@@ -85,6 +97,8 @@ internal static partial class PcsRules
     {
         var operation = words.Require("gt", "lt", "in_range").Text;
         var date = keyword.Element("date_expression", ("operation", operation));
+
+        // A range may leave out its start, and then continues with 'to'.
         if (words.Next?.Is("to") != true)
             date.SetAttributeValue(operation == "lt" ? "end" : "start", TakeDate(words));
         if (operation != "in_range" || words.TakeKeyword("to") is null) return date;

@@ -7,7 +7,12 @@ using static Ocf.Resources.SituationAttributes;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Reads the <see cref="SituationAttributes"/> of a CIB that Ocf has written.</summary>
+/// <summary>
+/// Rebuilds a <see cref="Situation"/>, the state on which the coordinator plans, from a CIB that Ocf has exported. The
+/// export stores it in cluster options, each a list of numbers: one option for the cluster, one for each group, and one
+/// for each resource on each node. <see cref="SituationAttributes"/> writes them, and supplies the names used here,
+/// such as <c>Fields</c>, <c>Encode</c> and <c>None</c> (the number for an absent value).
+/// </summary>
 internal static class ExportedSituation
 {
     // The positions of the numbers in a group's attribute, as SituationAttributes.Write orders them.
@@ -33,11 +38,14 @@ internal static class ExportedSituation
         var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
         var situation = ClusterDescription.CreateIdleSituation(configuration, NodeSet.Empty);
+
+        // The cluster's option has one number for each of the Fields, in their order.
         foreach (var (each, number) in Fields.Zip(FindNumbers(ClusterProperty) ?? []))
             situation = each.With(situation, number);
         var scores = ReadInstances(configuration, situation, FindNumbers);
 
-        // A group has no attribute if it was created between the client's two requests. It then gets its defaults.
+        // The export is assembled from two requests to the node, so a group created between them has no option. It gets
+        // defaults, in the order of the field constants: no preferred node, no bans, no last target and no lock.
         var groupFields = configuration.Groups
             .Select(group => FindNumbers(GetPropertyName(group))
                 ?? [Encode(group.Started), Encode(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers])

@@ -10,6 +10,7 @@ namespace Ocf.Pacemaker;
 /// Lets <c>ocf simulate</c> inject action results into a <see cref="Forecast"/>, and run it. It duplicates how a node
 /// interprets the result of an action, and <c>SupposedResultTests</c> checks that the two agree.
 /// </summary>
+/// <remarks>A forecast runs the planner on a copy of the cluster's state, to predict what the cluster does.</remarks>
 internal static class ForecastSimulation
 {
     /// <summary>Runs the forecast to its end, and returns the steps that the cluster would take.</summary>
@@ -35,7 +36,7 @@ internal static class ForecastSimulation
     }
 
     /// <summary>
-    /// Returns the status that an executor would report after this result. A failed monitor counts at once.
+    /// Returns the status that a node would report after this result. A monitor's first failure already counts.
     /// </summary>
     /// <remarks>
     /// The cases are tried in this order: a success, a probe that finds the resource stopped or failed, a failure that
@@ -53,7 +54,7 @@ internal static class ForecastSimulation
         var role = isPromoted ? ResourceState.Promoted : ResourceState.Started;
         if (isFoundRunning)
         {
-            // The role is wrong only if the resource was known to run in the other one, and must not change by itself.
+            // The role is wrong only if the resource was known to run in the other role, and may not switch by itself.
             var isRoleAcceptable =
                 !status.State.IsRunning() || status.State == role || MonitorResultHandler.AcceptsAnyRole(resource);
             if (isRoleAcceptable) return status with { State = role };
@@ -85,8 +86,8 @@ internal static class ForecastSimulation
             (AgentAction.Monitor, OnFail.Demote, ResourceState.Promoted) => ResourceState.Promoted,
             _ => ResourceState.Failed,
         };
-        // Demands is the most severe recovery that the failures require beyond a restart. The responses are ordered by
-        // severity.
+        // Demands holds the most severe on-fail response that the failures so far require, other than a plain restart.
+        // The OnFail values are ordered by severity.
         var isMoreSevere = onFail > status.Demands && onFail != OnFail.Restart;
         return WithStateAndBan(state) with
         {

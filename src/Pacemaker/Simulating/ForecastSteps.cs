@@ -9,8 +9,9 @@ using PlannedAction = Ocf.Resources.PlannedAction;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Records the steps of a <see cref="Forecast"/> as a <see cref="Schedule"/>, with the notifications that
-/// <see cref="CloneNotificationRounds"/> would add, and the monitors that the nodes would begin.
+/// Records the steps of a <see cref="Forecast"/>, a prediction of what the cluster will do, as a
+/// <see cref="Schedule"/>. It adds the notifications that <see cref="CloneNotificationRounds"/> would send to clones,
+/// and the monitors that the nodes would begin.
 /// </summary>
 /// <remarks>
 /// A step is identified by its index in the list, and names the steps that it waits for. Resources are "related" if
@@ -31,7 +32,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     // The scores of the first placement. Null until the forecast has placed the resources.
     private IReadOnlyList<PlacementScore>? _scores;
 
-    // The nodes that were off from the start, or whose loss has been announced to the clones.
+    // The nodes that were off from the start, or of whose loss the clones have been notified.
     private NodeSet _knownGone = initial.KnownOff;
 
     public void OnPlacing(in Situation situation) =>
@@ -68,8 +69,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     /// <summary>Records the actions of one plan, which the coordinator issues together.</summary>
     public void Add(Situation situation, Plan plan)
     {
-        // Expect calls no agent, and monitors are recorded with the starts. The other actions on one resource form a
-        // round. The instances of a clone are notified before the round, and those that then run are notified after it.
+        // Leave out Expect, which calls no agent, and monitors, which are recorded with the starts. The other actions
+        // on one resource form a round. A clone's instances are notified before the round and again after it.
         var actions = plan.Actions.FindAll(each => each.Action is not (AgentAction.Expect or AgentAction.Monitor));
         var rounds = actions.ToLookup(each => each.Resource);
         foreach (var round in rounds)
@@ -137,8 +138,10 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         var activeLostNodes = before & (unfenced - situation.Members);
         var active = activeMembers | activeLostNodes;
         if (resource.CloneOptions is not { } clone) return [CreatePlacement(resource.Id, cloneId: null, active)];
-        // Number the instances: those that ran before keep their numbers, and their slot is empty if they have stopped.
-        // Pad the list with empty slots up to the clone's size, and give each newly active node the first empty one.
+
+        // Number the instances of the clone by their index in a list of slots, each of which holds one node or none.
+        // An instance that ran before keeps its slot, which is empty if it has stopped. The list is then padded to the
+        // clone's size, and each newly active node gets the first empty slot.
         var nodesByInstance = before.Select(node => NodeSet.Of(node) & active).ToList();
         while (nodesByInstance.Count < Math.Max(clone.Max, active.Count)) nodesByInstance.Add(NodeSet.Empty);
         foreach (var node in active - before)
@@ -170,7 +173,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     {
         foreach (var related in actions.GroupBy(action => _relatedSetOf[action.Resource]))
             _lastSteps[related.Key] =
-                [.. related.Select(action => Add(action, reason(action), _lastSteps[related.Key]))];
+                [.. related.Select(action => Add(action, reason(action), after: _lastSteps[related.Key]))];
     }
 
     /// <summary>Records an action, and the monitor that follows a start. Returns the action's step index.</summary>
@@ -185,6 +188,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         return stepIndex;
     }
 
+    /// <summary>Appends one step that waits for the steps in <paramref name="after"/>, and returns its index.</summary>
     private int Add(string task, string? resource, NodeId node, string reason, int[] after)
     {
         _steps.Add(

@@ -3,8 +3,8 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Infers the nodes of a cluster for a text that does not list them. Most scripts are written for a cluster that
-/// already exists.
+/// Infers the nodes of a cluster for a crmsh or pcs text that does not list them. Most scripts are written for a
+/// cluster that already exists. The configuration is the XML of a Pacemaker CIB.
 /// </summary>
 internal static class AssumedNodes
 {
@@ -55,6 +55,9 @@ internal static class AssumedNodes
         var message =
             $"the text lists no nodes, so {string.Join(", ", nodes.Select(each => each.AttributeText("uname")))} are "
                 + "assumed; give corosync.conf too";
+
+        // A clone-max that equals the number of nodes is the default, so the import leaves it out. Warn of that,
+        // because the real cluster may have more nodes.
         return
         [
             new ImportRemark(File: "", start.Line, message) { Impact = ImportImpact.Quorum, IsAssumption = true },
@@ -74,7 +77,10 @@ internal static class AssumedNodes
         return element.AttributeText("name") == "remote-node" ? element.AttributeText("value") : "";
     }
 
-    /// <summary>Returns the hosts that a fence device's parameter, a rule, a location or a level names.</summary>
+    /// <summary>
+    /// Returns the hosts that an element names: the host list or map of a fence device, a rule's test of the node name
+    /// (<c>#uname</c>), the <c>node</c> of a location, or the <c>target</c> of a fencing level.
+    /// </summary>
     private static IEnumerable<string> GetHostNames(XElement element)
     {
         var hasHostsInValue = element.AttributeText("name") is "pcmk_host_list" or "pcmk_host_map"
@@ -95,6 +101,7 @@ internal static class AssumedNodes
 
     /// <summary>Whether the pair's set also says <c>globally-unique</c>, so that instances may share a node.</summary>
     private static bool BelongsToUniqueClone(XElement pair) => pair.Parent is { } set && set.Elements().Any(IsUnique);
+
     private static int CountOf(XElement pair) => CibValue.ParseCount(pair.AttributeText("value")) ?? 0;
 
     private static bool IsUnique(XElement pair) =>

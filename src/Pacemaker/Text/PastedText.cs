@@ -74,22 +74,26 @@ internal static partial class PastedText
     }
 
     /// <summary>
-    /// Returns the index after the last tag if prompts or comments, and nothing else, follow it. They may begin on the
-    /// line of that tag. Otherwise returns the length of the text.
+    /// Returns where the XML ends. If only prompts and comments follow the last tag, even on that tag's line, this is
+    /// the index after the tag. Otherwise it is the length of the text, so that the XML parser reports what follows.
     /// </summary>
     private static int EndOfXml(string text, int start)
     {
+        // Walk backwards over the trailing lines of prompts and comments, which may themselves contain '<' or '>'.
         var end = text.Length;
         while (true)
         {
             var lineStart = Math.Max(start, text.AsSpan(0, end).LastIndexOfAny('\r', '\n') + 1);
             var line = text[lineStart..end];
-            if (lineStart == start || line.Contains("-->", StringComparison.Ordinal)
-                || !HasOnlyPromptsAndComments(line)) break;
+
+            // The last line of an XML comment may begin with '#', but belongs to the document.
+            var endsXmlComment = line.Contains("-->", StringComparison.Ordinal);
+            if (lineStart == start || endsXmlComment || !HasOnlyPromptsAndComments(line)) break;
             end = lineStart - 1;
         }
 
-        var tagEnd = text.IndexOf('>', text.AsSpan(0, end).LastIndexOf('<')) + 1;
+        var lastTagStart = text.AsSpan(0, end).LastIndexOf('<');
+        var tagEnd = text.IndexOf('>', lastTagStart) + 1;
         var hasTrailingPrompts =
             tagEnd > 0 && !text.AsSpan(tagEnd).IsWhiteSpace() && HasOnlyPromptsAndComments(text[tagEnd..]);
         return hasTrailingPrompts ? tagEnd : text.Length;
@@ -98,9 +102,11 @@ internal static partial class PastedText
     private static bool HasOnlyPromptsAndComments(string text) =>
         WithoutPrompts(text).Split('\n').All(line => line.Trim() is "" or ['#', ..]);
 
+    /// <summary>Matches a terminal's code for a colour or a character set, or a byte order mark.</summary>
     [GeneratedRegex(@"\e(\[[0-9;?]*[A-Za-z]|\(B)|\x0f|\uFEFF")]
     private static partial Regex EscapeSequencePattern();
 
+    /// <summary>Matches a line that begins with a prompt, or with the fence of a Markdown code block.</summary>
     [GeneratedRegex(@"^\s*(```|" + Prompt + @"(\s|$))")]
     private static partial Regex PromptLinePattern();
 

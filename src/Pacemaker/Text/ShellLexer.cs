@@ -5,7 +5,7 @@ namespace Ocf.Pacemaker;
 /// <summary>Splits a shell script into commands. Their words keep their quotes, and redirections are dropped.</summary>
 internal static partial class ShellLexer
 {
-    /// <summary>Stands for the depth of the current arithmetic command while there is none.</summary>
+    /// <summary>The depth of the current arithmetic command if there is none. No real depth reaches it.</summary>
     private const int NotInArithmetic = int.MaxValue;
 
     /// <summary>The pattern of a command substitution, with one level of parentheses inside.</summary>
@@ -57,6 +57,8 @@ internal static partial class ShellLexer
             {
                 if (current.Words.Count > 0) commands.Add(current);
                 depth = GetDepthAfter(word.Text, depth);
+
+                // An arithmetic command, (( ... )), lasts until the depth falls below that of its first parenthesis.
                 var opensArithmetic = word.Text == "(" && text.AsSpan(offset) is ['(', '(', ..];
                 var isOutsideArithmetic = depth < arithmeticDepth;
                 if (isOutsideArithmetic) arithmeticDepth = opensArithmetic ? depth : NotInArithmetic;
@@ -107,9 +109,9 @@ internal static partial class ShellLexer
     }
 
     /// <summary>
-    /// Returns the index of the line that ends the here-document which the line at index
-    /// <paramref name="commandIndex"/> opens. Returns that index itself if the line opens none. In text that was copied
-    /// from a terminal, the lines of the document begin with the prompt '&gt;'.
+    /// If the line at <paramref name="commandIndex"/> opens a here-document, returns the index of the document's last
+    /// line. Otherwise returns <paramref name="commandIndex"/>. In text that was copied from a terminal, the lines of
+    /// the document begin with the prompt '&gt;'.
     /// </summary>
     public static int FindLastLineOfDocument(string[] lines, int commandIndex)
     {

@@ -46,8 +46,8 @@ internal sealed partial class ShellScript(
     // The names of the functions that the script defines.
     private readonly HashSet<string> _functions = new(StringComparer.Ordinal);
 
-    // Assignments directly after a tool's command. If such a variable is never used, NAME=VALUE was probably meant as
-    // an argument of that command, whose line lacks the final backslash.
+    // The assignments that directly follow a tool's command. If the line of that command lacks its final backslash,
+    // its next NAME=VALUE argument reads as an assignment. That is reported if the variable is never used.
     private readonly List<CibWord> _assignedAfterTool = [];
     private int _commandCount;
 
@@ -61,7 +61,7 @@ internal sealed partial class ShellScript(
     private CibWord? _pipedDocument;
 
     // Whether the previous command changed the configuration. A change is assumed to succeed, so a command after && is
-    // then certain. Any other command, such as a query, may fail.
+    // then certain. After any other command, such as a query, it is not, because that command may fail.
     private bool _followsChange;
 
     /// <summary>Whether it has skipped a program that may change the CIB.</summary>
@@ -73,6 +73,7 @@ internal sealed partial class ShellScript(
     public void Read(string text, bool isGuide)
     {
         _functions.UnionWith(FunctionPattern().Matches(text).Select(each => each.Groups["name"].Value));
+        // A text that begins with "#!" is a real script, in which '#' starts a comment.
         var script = ConvertTranscriptToScript(text, isGuide && !text.StartsWith("#!", StringComparison.Ordinal));
         Read(ShellLexer.Read(script), loopDepth: 0);
         foreach (var word in _assignedAfterTool.Where(each => !_variables.UsedNames.Contains(each.Name)))
@@ -158,13 +159,20 @@ internal sealed partial class ShellScript(
             // Parentheses, a pipeline and a background job all run in a subshell, whose assignments do not outlive it.
             var isInSubshell = command.IsInParentheses || command.PrecedingOperator == "|"
                 || next?.PrecedingOperator is "|" or "&";
-            // Arithmetic in (( )) is not evaluated, so the variables that it may assign become unknown.
-            if (command.IsArithmetic) words.ForEach(_variables.ForgetNamesIn);
+            if (command.IsArithmetic)
+            {
+                // Arithmetic in (( )) is not evaluated, so the variables that it may assign become unknown.
+                words.ForEach(_variables.ForgetNamesIn);
+            }
             else if (IsPipedIntoTool(words, next)) _pipedDocument = words[^1];
             else if (words is [{ Text: "for" }, ..]) i = UnrollLoop(words, commands, i, loopDepth);
             else if (words is [{ Text: "exit" } exit, ..] && isCertain && i + 1 < commands.Count)
                 addRemark(exit, Placement, "the commands behind this 'exit' are read too; remove those not wanted");
-            else if (words is not ([] or [{ Text: "case" }, ..])) Read(words, isCertain, isInSubshell);
+            else if (words is not ([] or [{ Text: "case" }, ..]))
+            {
+                // Only a real command is left: not bare keywords such as 'fi', and not the head of a 'case'.
+                Read(words, isCertain, isInSubshell);
+            }
         }
     }
 
@@ -208,8 +216,8 @@ internal sealed partial class ShellScript(
         var values = list.SelectMany(word => _variables.Expand(word, unknown)).SelectMany(ExpandRange).ToList();
         // The loop variable stays unknown unless the loop is unrolled below.
         _variables.Set(name.Text, null);
-        // Expand lists every word in braces as unknown, but ExpandRange has just resolved the ranges among them. Any
-        // other braces are still in the values, where the next check finds them along with file name wildcards.
+        // Expand reports all braces as unknown, including the ranges that ExpandRange has just resolved. So ignore
+        // those reports, and instead look for braces and file name wildcards that are still in the values.
         unknown.RemoveAll(each => each.Text[0] == '{');
         var hasPattern = values.Exists(each => each.AsSpan().ContainsAny("*?{"));
         if (unknown.Count > 0 || loopDepth == MaxLoopDepth || hasPattern) return index;
@@ -313,6 +321,7 @@ internal sealed partial class ShellScript(
         if (words is not [{ Text: "sudo" }, ..]) return words;
         var index = 1;
         while (index < words.Count && (words[index].Text is ['-', ..] || ShellVariables.IsAssignment(words[index])))
+            // These options take a value, which is skipped too.
             index += words[index].Is("-u", "-g", "--user", "--group") ? 2 : 1;
         return words[Math.Min(index, words.Count)..];
     }

@@ -139,10 +139,11 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var control = ControlFile.Read(paths);
         var history =
             new WalFolder(paths.Wal).ReadHistoryUpTo(new WalPosition(record.Timeline, control.Checkpoint.Lsn));
-        // Repeat the last timeline, because the names are listed only up to the timeline before the last.
+        // NamesBefore leaves out the last timeline of a history. So append the current timeline's end once more.
         var whole = new TimelineHistory([.. history.Ends, history.End]);
         var segments =
             ArchivedRange.NamesBefore(whole, control.SegmentSize).Where(WalFolder.IsSegment).Take(maxSegments);
+        // The segments come newest first, so the index is a segment's age.
         return segments.Where((_, age) => age < recentSegments || int.IsPow2(age)).Any(IsOwnArchivedSegment);
 
         // Fetch returns null on success, and otherwise the archive's refusal.
@@ -179,9 +180,12 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     private bool HasForeignBackup(ServerOptions options, ulong system, StagedData staged, DataJobSteps work)
     {
         if (options.BackupCommand == "") return false;
-        // Skip a database with tablespaces, because the backup command would overwrite them.
+
+        // There is one size for the data directory, and one for each tablespace. Skip a database with tablespaces,
+        // because the backup command would overwrite them.
         var sizes = new DataFolder(paths).MeasureSizes(paths.Data);
-        if (sizes.Length != 1 || sizes[0].Bytes > MaxProbedBytes) return false;
+        var hasTablespaces = sizes.Length != 1;
+        if (hasTablespaces || sizes[0].Bytes > MaxProbedBytes) return false;
         var ownBytes = sizes[0].Bytes;
         const int maxSizeFactor = 4;
         var isLarger = false;

@@ -13,6 +13,10 @@ namespace Ocf.PostgreSql;
 internal sealed record BaseBackup(long Time, string Label = "", long Bytes = 0, ReplayOrigin? Origin = null);
 
 /// <summary>Chooses and fetches a base backup, with pgBackRest or by the operator's command.</summary>
+/// <remarks>
+/// pgBackRest is used if the options name a stanza, which is its configuration for one database. A fetched backup is
+/// first "staged" in temporary folders. The "mark" is a file that records the job's progress in case it is killed.
+/// </remarks>
 internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions options, DataJobSteps work)
 {
     private const int MicrosecondsPerSecond = 1_000_000;
@@ -20,11 +24,12 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>
-    /// Chooses the newest backup that ended by the given time and belongs to the history. Left to itself, pgBackRest
-    /// would take the newest one even if a restore has since left that backup's timeline.
+    /// Chooses the newest backup that ended by the given time, and lies on the database's timeline history. pgBackRest
+    /// itself would choose the newest of all, even if a restore has since left that backup's timeline.
     /// </summary>
     /// <param name="system">
-    /// The system identifier of the history. Backups of another database are considered only if this one has none.
+    /// The database's system identifier. Backups of other databases are considered only if there is none of this one,
+    /// and <paramref name="mayBeForeign"/> is set.
     /// </param>
     /// <param name="history">Null if it is unknown.</param>
     /// <param name="mayBeForeign">The database may have been lost, and a new one created in its place.</param>
@@ -41,8 +46,8 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
             .Where(each => each.Backup.Time <= time && each.End.Lsn <= endsBy)
             .Where(each =>
                 acceptsAnyDatabase || (each.System == system && BackupLabel.HistoryContains(history, each.End)));
-        // The list is oldest first and the sort is stable, so the last one is the newest. A backup in which pgBackRest
-        // has found damaged pages sorts before all others, so it is the last resort.
+        // The last one in this order wins. Backups with damaged pages sort first, so they are the last resort. The
+        // sort is stable and the list is oldest first, so the last of the others is the newest.
         return candidates.OrderBy(each => !each.HasErrors).Select(each => each.Backup).LastOrDefault();
     }
 

@@ -101,7 +101,8 @@ internal sealed class DataFolder(ServerPaths paths)
     /// </summary>
     public LocalCopy Observe()
     {
-        _mayHaveHungProcesses = _mayHaveHungProcesses && new Postmaster(paths).FindHungProcesses() is not [];
+        // Once no hung process is found, the search is not repeated.
+        if (_mayHaveHungProcesses) _mayHaveHungProcesses = new Postmaster(paths).FindHungProcesses() is not [];
         if (_mayHaveHungProcesses)
             return Incomplete("a disk hangs, and processes of its last server wait for it: repair that");
         // Each of these marks is a file that exists while a job replaces the data.
@@ -110,13 +111,16 @@ internal sealed class DataFolder(ServerPaths paths)
             return new LocalCopy(Streams: [], mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial);
         if (!paths.HasData || IsPristine)
             return _parts.FindUnmounted() is { } unmounted ? Incomplete(unmounted) : LocalCopy.Empty;
-        // A backup_label shows that the data was restored from a backup, so it must get a new id. The id would not
-        // change by itself if the restore has overwritten the files in place, which preserves the creation time of the
-        // id file.
-        if (!File.Exists(IdFile) || (!_isIdRenewed && File.Exists(paths.InData("backup_label")))) RenewId();
+
+        // Data that was restored from a backup, as its backup_label shows, must get a new id. The id does not change by
+        // itself if the restore has overwritten the files in place, because the id file then keeps its creation time.
+        bool IsNewlyRestored() => !_isIdRenewed && File.Exists(paths.InData("backup_label"));
+        if (!File.Exists(IdFile) || IsNewlyRestored()) RenewId();
         if (_parts.FindMissing(Id) is { } missing) return Incomplete(missing);
         if (ServerFiles.Read(SpoiledFile) == $"{Id:x16}")
             return Partial("it has replayed WAL while a disk was missing, and needs a new copy");
+
+        // Search for the end of the WAL only if the control file has changed, or the last search has failed.
         if (_wal.For != Control || End is null) _wal = (Control, WalEnd.Find(paths));
         if (End is not { Position: var end }) return Partial($"WAL that it needs is missing in {paths.Wal}");
         var wal = new WalFolder(paths.Wal);

@@ -8,9 +8,10 @@ namespace Ocf.PostgreSql;
 /// deletes it or puts it back. Each method can be repeated after a power loss.
 /// </summary>
 /// <remarks>
-/// The rebuild mark is a file that records the stage of such a job until the new data is consistent. Data is moved by
-/// renaming, so it must stay on its mount: <c>Disks.OnSameMountAs</c> returns the given place in the agent's own folder
-/// (its "home") if that is on the same mount, and otherwise a counterpart inside the folder that is being cleared.
+/// The rebuild mark is a file that records the stage of such a job until the new data is consistent. The "home" is the
+/// agent's own folder. Data is moved by renaming, so it must stay on its mount. For that, <c>Disks.OnSameMountAs</c>
+/// gets a source folder and a destination in the home. It returns that destination if both are on one mount, and
+/// otherwise an equivalent path inside the source folder.
 /// </remarks>
 internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
 {
@@ -98,11 +99,12 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         // Where the data goes. An empty path means that it is deleted.
         var aside = mark switch
         {
+            // No rebuild was under way, so the data is complete.
             null => isMerelyOutdated ? paths.InHome($"{Outdated}/{Timestamp}") : newPlace,
             // An interrupted clearing continues with the same destination.
             { Stage: RebuildStage.Clearing } => mark.Aside,
-            // While new data is being created or copied, its control file is not in this folder. So if there is one,
-            // an operator may have put the data here, and it is kept.
+            // In the stages Creating and Copying, the new data is still in the staging folders. So a control file in
+            // the data directory means that an operator may have put data there, which is kept.
             { Stage: not RebuildStage.Repairing } when File.Exists(paths.InData("global/pg_control")) => newPlace,
             // The leftovers of an unfinished rebuild have no destination, and are deleted.
             _ => "",
@@ -115,7 +117,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         foreach (var (index, folder) in mark.Tablespaces.Index())
         {
             var files = OwnedFiles.Tablespace(folder, paths);
-            // A folder that only the mark knows has no link, and so no OID.
+            // A folder that only the mark lists has no link, and so no OID. Its index names it instead.
             var oid = links.FirstOrDefault(each => each.Value == folder).Key;
             Move(files, $"tablespace-{oid ?? $"{index}"}");
         }

@@ -15,10 +15,18 @@ namespace Ocf.PostgreSql;
 /// </remarks>
 internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
 {
+    // The columns of a row in the query for WAL senders. A Boolean column reads "t" if it is true.
+    private const int NameColumn = 0;
+    private const int FlushedLsnColumn = 1;
+    private const int IsSynchronousColumn = 2;
+    private const int IsStreamingCopyColumn = 3;
+    private const int ReplayedLsnColumn = 4;
+
     private static readonly TimeSpan CheckpointDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Runs from the start of the role until the first checkpoint is requested, and then stays at zero.
+    /// Measures the time since the role began. It is reset when the first checkpoint is requested, and then stays at
+    /// zero, so that no second one is requested.
     /// </summary>
     private readonly Stopwatch _withoutCheckpoint = Stopwatch.StartNew();
     private readonly Stopwatch _stall = new();
@@ -56,7 +64,6 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             _wasAsynchronous = true;
         }
         // Query the functions directly, because the view pg_stat_replication would wait for a lock on pg_authid.
-        // The columns are: 0 name, 1 flushed LSN, 2 is synchronous, 3 is a streaming copy of ours, 4 replayed LSN.
         var senders = server.Query($"""
             select application_name, flush_lsn, sync_priority > 0,
                 sender.state = 'streaming' and pg_get_userbyid(usesysid) = '{ReplicationLogin.Role}'
@@ -75,10 +82,11 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
         if (_barrier is not null && _withoutCheckpoint.Elapsed > CheckpointDelay) RequestCheckpoint();
         var streams =
             from sender in senders
-            let name = ServerSettings.ParseApplicationName(sender[0])
-            where name is not null && sender[3] == "t"
+            let name = ServerSettings.ParseApplicationName(sender[NameColumn])
+            where name is not null && sender[IsStreamingCopyColumn] == "t"
             orderby name.Value.Node.Index
-            select new WalStream(name.Value, WalText.ParseLsn(sender[1]), WalText.ParseLsn(sender[4]));
+            select new WalStream(
+                name.Value, WalText.ParseLsn(sender[FlushedLsnColumn]), WalText.ParseLsn(sender[ReplayedLsnColumn]));
         var isFlushSlow = _stall.Elapsed > PrimaryRules.SlowFlushThreshold;
         return copy with
         {
@@ -133,7 +141,8 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// </summary>
     private bool IsRuleAppliedBy(List<string[]> senders)
     {
-        var synchronousNames = senders.Where(sender => sender[2] == "t").Select(sender => sender[0]);
+        var synchronousNames =
+            senders.Where(sender => sender[IsSynchronousColumn] == "t").Select(sender => sender[NameColumn]);
         var areAllAwaited = synchronousNames.All(
             name => server.Rule.Awaited.Select(ServerSettings.GetApplicationName).Contains(name));
         return areAllAwaited && (!_wasAsynchronous || HasCheckpointerReloaded());

@@ -12,8 +12,8 @@ namespace Ocf.PostgreSql;
 /// <remarks>
 /// Before it changes the data, a job writes the rebuild mark, a file that it removes once the new data is consistent.
 /// So a mark at the start means that an earlier attempt was interrupted. PostgreSQL's programs work in staging folders,
-/// whose content is then moved into place. The upstream and the source are both the primary: its address, and the
-/// queries to it.
+/// whose content is then moved into place. <see cref="UpstreamServer"/> is the primary's address, and
+/// <see cref="RepairSource"/> (the "source") queries that primary. The archive queue has the WAL yet to be archived.
 /// </remarks>
 internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId self, DataJobSteps work)
 {
@@ -39,7 +39,9 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         {
             var staged = new StagedData(paths, tablespaces: []);
             staged.Check();
-            // A mark of any other stage would make this look like a partial database, and block the next attempt.
+
+            // Move data away only if there is any. That writes a mark of another stage than Creating, which after a
+            // crash would make an empty directory look like a partial database, and block the next attempt.
             var isEmpty = !OwnedFiles.Data(paths.Data).HasFiles && !OwnedFiles.Wal(paths.Wal).HasFiles;
             if (!isEmpty) Previous.Clear(isMerelyOutdated: false);
             var mark = work.WriteMark(RebuildStage.Creating, tablespaces: []);
@@ -214,9 +216,10 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     }
 
     /// <summary>
-    /// Stops the server cleanly, with a control file that records a position at or past the fork. <c>pg_rewind</c>
-    /// needs a clean stop, and reads the end of the WAL from that file. Only a stop that finds no new checkpoint is
-    /// sure to record it, so a second start and stop may be needed.
+    /// Stops the server so that <c>pg_rewind</c> can work, and returns false if that fails. The stop must be clean, and
+    /// the control file must record a position at or past the fork, because <c>pg_rewind</c> reads the end of the WAL
+    /// there. A stop is sure to record that position only if replay has found no new checkpoint since the start. So the
+    /// server may have to be started and stopped again.
     /// </summary>
     private bool TryStopPast(ulong fork)
     {

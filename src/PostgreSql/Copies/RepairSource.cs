@@ -5,8 +5,9 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Queries the remote server that data is fetched from: the primary for a repair, or any other copy for a restore.
-/// Every query has a timeout.
+/// Queries the remote PostgreSQL server that data is fetched from, the "source". That is the primary for a repair (a
+/// rewind or a new copy), or any other copy for a restore. Every query has a timeout. The source's "archive queue" is
+/// where its agent keeps the WAL files that have yet to be archived.
 /// </summary>
 internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, CancellationToken cancellation)
 {
@@ -35,6 +36,8 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
         get
         {
             UpstreamWal? wal = null;
+
+            // Only the history is needed, so the other arguments are placeholders.
             RunWithTimeout(ManagedServer.Timeout, programs => wal = upstream.ReadWal(programs, end: 0, segmentSize: 1));
             return wal?.History ?? new(Ends: []);
         }
@@ -127,8 +130,9 @@ internal sealed class RepairSource(ServerPaths paths, UpstreamServer upstream, C
     /// server cannot read, before a rewind would fail halfway. If false, only logged relations count.
     /// </param>
     /// <remarks>
-    /// The query walks the data directory recursively, and sums the sizes by part. It tests whether a file is readable
-    /// by reading zero bytes of it, and recognises an unlogged relation by its <c>_init</c> fork.
+    /// The query walks the data directory recursively, and sums the sizes by part. It also adds the length of a read of
+    /// zero bytes from the files, which changes no sum, but fails if a file is unreadable. It recognises an unlogged
+    /// relation by the file whose name ends in <c>_init</c>.
     /// </remarks>
     public Dictionary<string, long> MeasureSizes(bool isForRewind) => ParsePairs(Query($"""
         set jit = off;

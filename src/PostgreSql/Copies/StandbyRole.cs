@@ -222,14 +222,15 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         : server.Processes[ServerProcess.Startup].FirstOrDefault();
 
     /// <summary>
-    /// Whether an operator has paused replay. The server also pauses by itself when the primary has raised a limit,
-    /// such as <c>max_connections</c>. So a new pause is first answered by a restart with the raised limits, and is
-    /// put down to an operator only if no limit needs raising. This method ends an operator's pause once the standby
-    /// is detached, because an election may wait for the replay.
+    /// Returns whether an operator has paused replay. The server also pauses by itself when the primary has raised a
+    /// limit, such as <c>max_connections</c>. So at a new pause, first try a restart with the raised limits. If no
+    /// limit needs raising, the pause is an operator's. Such a pause is ended here once the standby is detached,
+    /// because an election may wait for the replay.
     /// </summary>
     private bool HandlePause(ReplayStatus? replay)
     {
-        _wasPaused = replay is { IsPaused: true } && (_wasPaused || !server.TryRaiseLimits());
+        if (replay is not { IsPaused: true }) _wasPaused = false;
+        else if (!_wasPaused) _wasPaused = !server.TryRaiseLimits();
         if (_wasPaused && !server.IsAttached) server.Sessions.TryQuery("select pg_wal_replay_resume()");
         return _wasPaused;
     }

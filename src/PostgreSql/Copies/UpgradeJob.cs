@@ -38,10 +38,10 @@ internal sealed class UpgradeJob(
         if (Disks.FindShortage(new DataFolder(paths).MeasureSizes(newPaths.Data)) is { } shortage)
             throw new IOException(shortage);
 
-        // A WAL folder outside the data directory is a link. The new version then needs such a folder too, which either
-        // the command names or its data directory already links to.
-        if (new DirectoryInfo(paths.Wal).LinkTarget is { } wal && place.Wal == ""
-            && new DirectoryInfo(newPaths.Wal).LinkTarget is null)
+        // If the WAL is outside the data directory, pg_wal is a link. The new version then needs such a folder too.
+        // Either the command names one, or the new data directory already links to one.
+        bool HasNewWalFolder() => place.Wal != "" || new DirectoryInfo(newPaths.Wal).LinkTarget is not null;
+        if (new DirectoryInfo(paths.Wal).LinkTarget is { } wal && !HasNewWalFolder())
             throw new IOException(
                 $"the WAL is in {wal}, and the new version needs its own folder there: add waldir=PATH");
 
@@ -65,7 +65,9 @@ internal sealed class UpgradeJob(
     public void CheckUndo(ServerPlace place, NodeId self)
     {
         var oldPaths = FindPaths(place);
-        // Only a node whose old copy is needed for that election has anything to check.
+
+        // The election after an undo needs the copies that were complete before the upgrade. A node without such a
+        // copy has nothing to check.
         var beforeUpgrade = record.Former;
         var neededCopies = beforeUpgrade?.FindCompleteCopies(procedure.Nodes);
         var neededHere = neededCopies?.Where(each => each.Node == self).ToList();
@@ -122,15 +124,15 @@ internal sealed class UpgradeJob(
         if (copy.Id != record.Primary?.Id || copy.Position.Timeline != record.Timeline)
             throw new IOException($"{oldPaths.Data} does not have the data of the last primary");
 
-        // Set aside what is in the new data directory, and stage an empty database for pg_upgrade to fill. The marker
-        // files keep a later keeper from mistaking the data for complete, should this job be killed.
+        // Set aside what is in the new data directory, and stage an empty database for pg_upgrade to fill. The two
+        // marks are files. If this job is killed, they keep a later keeper from mistaking the data for complete.
         var sizes = source.MeasureSizes(paths.Data);
         var staged = new StagedData(paths, tablespaces: []);
         var tablespaces = OwnedFiles.TablespacesOf(oldPaths.Data).Values;
         var mark = ReplacementMark.Begin(paths, work, procedure.Id);
         work.WriteMark(RebuildStage.Copying, tablespaces);
         staged.Check();
-        var upgrade = new PgUpgrade(paths, oldPaths, paths, _context.Options.User);
+        var upgrade = new PgUpgrade(keeper: paths, old: oldPaths, next: paths, _context.Options.User);
         upgrade.Prepare(
             work.Programs, staged.Data, staged.Wal,
             $"{new CarriedFiles(paths).Settings}\n{server.OperatorSettings.Common}");
@@ -223,7 +225,7 @@ internal sealed class UpgradeJob(
         const string freePort = "50433";
         var data = paths.InHome("upgrade-check");
         var programs = new ServerPrograms(newPaths, work.Cancellation);
-        var upgrade = new PgUpgrade(paths, paths, newPaths, _context.Options.User);
+        var upgrade = new PgUpgrade(keeper: paths, old: paths, next: newPaths, _context.Options.User);
         if (Directory.Exists(data)) ServerFiles.Remove(data);
         try
         {
