@@ -10,9 +10,15 @@ namespace Ocf.Sim;
 /// node ever sees it.
 /// </summary>
 /// <remarks>
+/// <para>
 /// A resource is identified by its index in the scenario's original cluster. Its promoted role is tracked like a second
 /// resource, which starts at a promotion and stops at a demotion. A resource is present on a node if it runs there, and
-/// active if it also reaches its storage. Lists named <c>Newly…</c> hold what has happened since the checkers last ran.
+/// active if it also reaches its storage.
+/// </para>
+/// <para>
+/// Lists named <c>Newly…</c> hold what has happened since the checkers last ran. <see cref="ChangedAspects"/> says which
+/// kinds of state have changed, and so which checkers must run.
+/// </para>
 /// </remarks>
 internal sealed class GroundTruth
 {
@@ -96,18 +102,19 @@ internal sealed class GroundTruth
             var copies = _world.Exemptions.Copies;
             var cluster = _world.Configuration;
             if (quorums.WasFoundedAgain || quorums.HasLostWriteQuorum(cluster)) return true;
-            // With quorum rules such as a witness, the check above is complete. The counting below is for plain
-            // majorities, two-node clusters and recoveries.
+
+            // If the cluster has quorum rules, such as a witness, the check above covers every loss. A two-node
+            // cluster, a plain majority, or a cluster that was recovered needs the counting below as well.
             if (quorums is { HasQuorumRules: true, WasRecovered: false }
                 && !_world.Files.Exists(file => file.Quorum.TwoNode))
                 return false;
 
-            // A commit is stored on a majority, or only on a node that had quorum alone. So it is lost if the disk of
-            // such a node was replaced, or the disks of a majority. A recovery gives up the disks of the lost nodes, so
-            // after one it is enough that half of the disks were replaced.
-            return copies.Replaced.Overlaps(copies.HadQuorumAlone)
-                || (quorums.WasRecovered && copies.Replaced.Count * 2 >= cluster.MemberNodes.Count)
-                || _world.Files.Exists(file => VoteMajority.IsHeldBy(copies.Replaced, file));
+            // A commit is stored on a majority of the nodes, or on a single node that had quorum alone.
+            if (copies.Replaced.Overlaps(copies.HadQuorumAlone)) return true;
+
+            // A recovery gives up the disks of the lost nodes, so after one it is enough that half were replaced.
+            if (quorums.WasRecovered && copies.Replaced.Count * 2 >= cluster.MemberNodes.Count) return true;
+            return _world.Files.Exists(file => VoteMajority.IsHeldBy(copies.Replaced, file));
         }
     }
 
@@ -121,7 +128,7 @@ internal sealed class GroundTruth
     /// <summary>Where the resource has the promoted role.</summary>
     public ResourceTruth Promotion(int resource) => _promotions[resource];
 
-    /// <summary>Null for a resource without data.</summary>
+    /// <summary>The model of the data of an <c>ocf:heartbeat:pgsql</c> resource; null for any other resource.</summary>
     public SimDatabase? Database(int resource) => _databases[resource];
 
     /// <summary>Null unless the resource has Ocf's own agent for PostgreSQL.</summary>
@@ -165,7 +172,7 @@ internal sealed class GroundTruth
     public int MissedNotifications(int resource) => _notifications[resource]?.MissedCount ?? 0;
 
     /// <summary>
-    /// Whether the resource runs on the node. Unlike <c>ActiveOn</c>, this is true even without storage.
+    /// Whether the resource is present on the node: it runs there, with or without its storage.
     /// </summary>
     public bool IsActive(int resource, NodeId node) => _resources[resource].PresentOn.Contains(node);
 
@@ -291,7 +298,7 @@ internal sealed class GroundTruth
         // Only a clone with notifications can have an unannounced action.
         var isUnannounced = _notifications[call.Resource]?.WasAnnounced(node, call) == false;
         NewlyBegunActions.Add(Prohibitions.RecordActionStart(node, call) with { IsUnannounced = isUnannounced });
-        // BeginEnding is for an action that ends the instance or its role, which a live migration does not.
+        // BeginEnding records that the instance or its role is about to end. A live migration ends neither.
         if (call.Action == AgentAction.Stop) _resources[call.Resource].BeginEnding(node);
         if (call.Action == AgentAction.Demote)
         {
@@ -401,6 +408,7 @@ internal sealed class GroundTruth
     /// <summary>Records that an agent has reported the true state of the instance to its node.</summary>
     public void OnStateReported(int resource, NodeId node, bool isProbe)
     {
+        // A probe also discovers a promotion that was made outside the cluster.
         if (isProbe)
             _promotions[resource].FoundByProbeOn |= _promotions[resource].StartedExternallyOn & NodeSet.Of(node);
         _resources[resource].UnnoticedChangeOn -= node;
@@ -442,8 +450,11 @@ internal sealed class GroundTruth
             var index = resource.Index;
             MarkChanged(index);
             foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[index], _promotions[index]])
-                if (!isCut) truth.GotStorage(node, _world.Simulation.Now);
-                else truth.LostStorage(node, _world.Simulation.Now);
+            {
+                if (isCut) truth.LostStorage(node, _world.Simulation.Now);
+                else truth.GotStorage(node, _world.Simulation.Now);
+            }
+
             _databases[index]?.Refresh();
         }
     }
@@ -483,7 +494,8 @@ internal sealed class GroundTruth
     {
         _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
         if (!CanBlockPlan(call)) _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
-        var barsRestart = call.Action is AgentAction.Stop or AgentAction.Promote || outcome == AgentOutcome.CouldNotRun
+        var barsRestart = call.Action is AgentAction.Stop or AgentAction.Promote
+            || outcome == AgentOutcome.CouldNotRun
             || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal);
         OnResourceFailed(call.Resource, node, barsRestart, exitCode);
         if (call.Action == AgentAction.Stop)

@@ -5,11 +5,13 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Finds operator decisions that are in force again because the command that revoked them was lost with all disks that
+/// Finds operator decisions that are in force again, because the command that revoked them was lost with all disks that
 /// had it. A decision is a lasting setting, such as a disable or a standby. For example, an operator disables a group
-/// and enables it again, and then a restore brings back the disable. The invariant L1 (everything runs that can)
-/// accepts such a decision only if a loss came after the last command on its subject, and a coordinator actually holds
-/// it.
+/// and enables it again, and then a restore brings back the disable.
+/// <para>
+/// The invariant L1 (everything runs that can) then accepts that the group stays down. It does so only if data was lost
+/// after the last command about that setting, and a coordinator actually has the old decision.
+/// </para>
 /// </summary>
 internal sealed class LostCommandTracker(World world)
 {

@@ -14,7 +14,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
     /// <summary>The time within which a daemon is asked to answer.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
-    /// <summary>How much later an answer may come, after whatever hampered the node is over.</summary>
+    /// <summary>The extra time allowed for an answer, also after the node has recovered from a fault.</summary>
     private static readonly long GraceTicks = TimeSpan.FromSeconds(2).Ticks;
 
     private readonly Dictionary<OperatorCommand, SentCommand> _pendingCommands =
@@ -60,9 +60,10 @@ internal sealed class OperatorClients(World world) : IWorldPart
         // Only in a quiet cluster can the command's effect be compared with its dry run.
         var isQuiet = _pendingCommands.Values.All(each => each.IsLost) && world.Truth.DryRuns.IsClusterQuiet();
         var file = receiver.Program.File;
-        // Translate the index to the id in the receiver's file, where the group may have been renamed. If a primitive
-        // has joined a new group there, a disable or an enable still names the primitive; other commands name the
-        // group.
+
+        // Commands name their subject by id. Translate the index to the id in the receiver's file, where the group may
+        // have been renamed. If that file has put a single resource into a new group, a disable or an enable still
+        // names the resource, and other commands name the group.
         var id = OperatorActionKind.Of(action).Subject switch
         {
             OperatorSubject.Node => null,
@@ -71,8 +72,9 @@ internal sealed class OperatorClients(World world) : IWorldPart
                 ResourceAliases.FindCurrentId(file, world.Configuration.Groups[subject].Id),
             _ => ResourceAliases.FindCurrentGroupId(file, world.Configuration.Groups[subject].Id),
         };
-        // A move checks that the group then runs as intended (IsMove) only in a quiet cluster, and is otherwise forced.
-        // A leave is always forced, as if the node's service manager had stopped it.
+
+        // The flag IsMove makes the cluster refuse a move unless the group then runs as intended. Keep it only in a
+        // quiet cluster. A leave is always forced, as if the node's service manager had stopped the daemon.
         var command = requested with
         {
             Subject = id,
@@ -104,6 +106,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
         ConfirmedCommands.OnAnswered(sent);
         world.Truth.DryRuns.OnAnswered(sent);
         ReportAnswer(sent, answer);
+
+        // Wake the checkers and waiting steps only if the answer matters to them.
         if (answer.Outcome != OperatorOutcome.Done || sent.IsAwaited) world.Truth.ChangedAspects |= Aspect.Operators;
     }
 
@@ -142,16 +146,23 @@ internal sealed class OperatorClients(World world) : IWorldPart
     }
 
     /// <summary>
-    /// Reports the answer as a key event. Of a command's retries, only the successful one is reported.
+    /// Reports the answer in the run's timeline. Of a command's retries, only the successful one is reported.
     /// </summary>
     private void ReportAnswer(SentCommand sent, OperatorAnswer answer)
     {
         var (command, outcome, reason, wasAlreadyInEffect) = answer;
         var text = CommandTimelineEntries.FormatCommand(command, world.Configuration);
         Told? report = null;
-        if (!sent.IsRetry) report = CommandTimelineEntries.ForOutcome(
-            text, outcome, reason, wasAlreadyInEffect, DescribeMissingEffect(command));
-        else if (outcome == OperatorOutcome.Done) report = new Told("command", $"'{text}' is done after a retry");
+        if (!sent.IsRetry)
+        {
+            var missingEffect = DescribeMissingEffect(command);
+            report = CommandTimelineEntries.ForOutcome(text, outcome, reason, wasAlreadyInEffect, missingEffect);
+        }
+        else if (outcome == OperatorOutcome.Done)
+        {
+            report = new Told("command", $"'{text}' is done after a retry");
+        }
+
         if (report is not null) world.Report(node: null, report);
     }
 
@@ -176,7 +187,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
     }
 
     /// <summary>
-    /// Starts the deadline for an answer once the node can receive the command, which a frozen node cannot.
+    /// Starts the deadline for an answer if the node can receive the command. A frozen node cannot, so it is checked
+    /// again after the grace period.
     /// </summary>
     private void StartDeadline(SentCommand sent)
     {

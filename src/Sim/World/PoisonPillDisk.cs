@@ -45,8 +45,12 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
 
     /// <summary>
     /// Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill
-    /// (<c>PowerAction.Condemn</c>). In a read, a nonzero <c>Life</c> registers that incarnation as the slot's reader.
-    /// In the reply, <c>Life</c> is the incarnation that the pill names, or zero.
+    /// (<c>PowerAction.Condemn</c>).
+    /// <para>
+    /// The disk uses the calls and replies of power switches. The outcome <c>On</c> means a successful read, and
+    /// <c>Off</c> a successful write. <c>Life</c> is an incarnation number, or zero for none. In a read it is the
+    /// incarnation to register as the slot's reader. In the reply it is the incarnation that the pill names.
+    /// </para>
     /// </summary>
     public void HandleRequest(FenceSession session, DeviceFault? fault)
     {
@@ -68,12 +72,13 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         if (call.Action == PowerAction.ReadSentence)
         {
             Readers += session.Requester.Id;
-            if (call.Life > 0 && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang))
+            var wantsToRegister = call.Life > 0;
+            if (wantsToRegister && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang))
                 slot.Reader = call.Life;
 
-            // A restarted daemon first reads without registering, and registers only after that read has shown it the
-            // disk of its last incarnation. So such a read says nothing about UnregisteredNodes, unless it has a fault.
-            if (call.Life > 0 || faultKind is not null)
+            // A restarted daemon first reads without registering, to check that this is the disk which its last
+            // incarnation used. Without a fault, that first read does not mean that the node has failed to register.
+            if (wantsToRegister || faultKind is not null)
             {
                 var isRegistered = GetRegisteredReader(session, faultKind: null) == session.Requester.Incarnation;
                 UnregisteredNodes = isRegistered ? UnregisteredNodes - call.Target : UnregisteredNodes + call.Target;
@@ -94,6 +99,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         else if (writesPill)
             world.Simulation.Schedule(
                 latency, new ScheduledEvent(this, Code: 0, Number: call.Target.Index, Content: (call, slot)));
+
+        // A request that times out may still write its pill, which was scheduled above.
         if (faultKind == DeviceFaultKind.Hang || latency > call.Timeout.Ticks)
         {
             latency = call.Timeout.Ticks;
@@ -107,8 +114,9 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     public void HandleEvent(in ScheduledEvent occurrence)
     {
         if (occurrence.Content is not (PowerCall call, Slot slot)) return;
-        // For a target that the requester has never seen, the pill names the incarnation registered on the disk.
-        slot.Pill = Math.Max(slot.Pill, call.Life > 0 ? call.Life : slot.Reader);
+        // Life is zero if the requester has never seen the target. The pill then names the registered incarnation.
+        var condemnedIncarnation = call.Life > 0 ? call.Life : slot.Reader;
+        slot.Pill = Math.Max(slot.Pill, condemnedIncarnation);
         var id = world.Configuration.Fencing[device].Id;
         world.Report(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));
     }

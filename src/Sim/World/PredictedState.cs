@@ -17,10 +17,19 @@ internal sealed class PredictedState
     private readonly NodeSet[] _untouched;
     private readonly bool _losesQuorum;
 
-    /// <summary>The state after the steps that wait for <c>shutdown-lock-limit</c>; null if there are none.</summary>
+    /// <summary>
+    /// Some steps are delayed until <c>shutdown-lock-limit</c> has passed. This is the state after those steps too, or
+    /// null if there are none.
+    /// </summary>
     private readonly PredictedState? _delayedState;
+
+    // The nodes whose daemons will be running.
     private NodeSet _expectedRunning;
 
+    /// <summary>
+    /// Builds the prediction from the parts of the dry run's answer. The first part has the objection, if any, and the
+    /// consequences.
+    /// </summary>
     public PredictedState(World world, IReadOnlyList<Previewed> answer, bool includesDelayedSteps = false)
     {
         _world = world;
@@ -34,7 +43,10 @@ internal sealed class PredictedState
         foreach (var step in answer.SelectMany(part => part.Steps))
         {
             if (world.Configuration.FindNode(step.Node) is not { } node) continue;
-            if (!step.Action.StartsWith(PreviewStep.Later, StringComparison.Ordinal)) ApplyStep(step, node);
+
+            // The action of a delayed step has the prefix PreviewStep.Later.
+            var isDelayed = step.Action.StartsWith(PreviewStep.Later, StringComparison.Ordinal);
+            if (!isDelayed) ApplyStep(step, node);
             else if (includesDelayedSteps)
                 ApplyStep(step with { Action = step.Action[PreviewStep.Later.Length..] }, node);
             else _delayedState ??= new PredictedState(world, answer, includesDelayedSteps: true);
@@ -65,8 +77,9 @@ internal sealed class PredictedState
         var cluster = _world.Configuration;
         if (ActuallyRunning != _expectedRunning)
             return $"Ocf runs on {FormatNodes(ActuallyRunning)}, not on {FormatNodes(_expectedRunning)}";
+        var expectsQuorum = !_losesQuorum;
         foreach (var node in _expectedRunning & cluster.MemberNodes)
-            if (_world.Truth.Beliefs.IsQuorate(node) == _losesQuorum)
+            if (_world.Truth.Beliefs.IsQuorate(node) != expectsQuorum)
                 return $"{cluster.NameOf(node)} has {(_losesQuorum ? "kept" : "lost")} its quorum";
         foreach (var (id, index) in cluster.Resources.Select(each => (each.Id, each.Index)))
         {

@@ -28,8 +28,10 @@ internal sealed class ProhibitionTracker(World world)
     // By group and banned node; a disable has no node. Until is zero without a lifetime.
     private readonly Dictionary<(string Group, NodeId? Node), (Commit Commit, long Until)> _decisions = [];
 
-    // The newest request that each node has received to activate or deactivate a resource, and all requests sent.
+    // The newest request that each node has received to activate or deactivate a resource.
     private readonly Dictionary<(NodeId Node, string Resource, bool Activates), ActionRequest> _receivedRequests = [];
+
+    // All requests that coordinators have sent.
     private readonly Dictionary<(ViewId View, long Id, NodeId To), ActionRequest> _sentRequests = [];
 
     // The bans on promoting a group on some nodes, each with the attribute that stores it.
@@ -79,27 +81,31 @@ internal sealed class ProhibitionTracker(World world)
     /// </summary>
     public void OnRaised(NodeId node, Event raised)
     {
-        // IsWhole marks a complete list instead of the changes of one entry.
+        // IsWhole marks a complete list of the state, instead of the changes of one log entry.
         if (raised is ClusterEntriesChanged { IsWhole: false } changed
-            && !world.Configuration.RemoteNodes.Contains(node)) _pendingEntries = changed.Entries;
+            && !world.Configuration.RemoteNodes.Contains(node))
+            _pendingEntries = changed.Entries;
         if (raised is not StateApplied { At: var at }) return;
         var isNewTerm = _seenTerms.Add(at.Term);
         var opensView = isNewTerm && at.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
-        // Normally an entry is new only if its position is beyond the last commit. Otherwise this node is just applying
-        // what another node applied before. There are two exceptions.
+
+        // Normally an entry is a new commit only if its position is beyond the last commit. Otherwise this node is just
+        // applying what another node applied before. Two exceptions follow.
         var isBeyondLastCommit = at.Position > LastCommit.At.Position;
 
-        // First, a node that is alone applies an entry before it is persisted, and sends nothing until it is. After a
-        // crash, a later term continues without that entry, and so reuses its position (see the scenario
+        // First exception: a node that is alone applies an entry before it is on disk, and sends nothing until then. If
+        // it crashes in between, a later term continues without that entry and reuses its position (see the scenario
         // a-takeover-that-a-crash-undoes-commits-nothing).
         var undoesLoneEntry = _loneTerm is { } loneTerm && at.Term > loneTerm && !isBeyondLastCommit;
         if (undoesLoneEntry) AbandonedCommits.OnUndone(at.Position);
 
-        // Second, the survivor of a second recovery may not know of the first one, and then continues below its
-        // positions (see the scenario a-second-recovery-commits-attributes-at-lower-positions).
+        // Second exception: the survivor of a second recovery may not know of the first recovery. Its log then forks,
+        // and continues at positions that were already used (see the scenario
+        // a-second-recovery-commits-attributes-at-lower-positions).
         var mayFork = opensView && world.Exemptions.Quorums.RecoveryCount > 1;
         if (isBeyondLastCommit || undoesLoneEntry || mayFork)
         {
+            // A jump in the positions, forward or back, means that a recovery may have abandoned some commits.
             var skipsPositions = at.Position > LastCommit.At.Position + 1;
             if (skipsPositions || (mayFork && !isBeyondLastCommit)) AbandonedCommits.OnGap(at.Position);
             LastCommit = new Commit(at, world.Simulation.Now);
@@ -139,8 +145,9 @@ internal sealed class ProhibitionTracker(World world)
     {
         var key = (node, call.Definition.Id, Activates(call.Action));
         var request = _receivedRequests.GetValueOrDefault(key);
-        // A node also stops and demotes resources by itself, so a request for that accounts for only one action. Erase
-        // the request but keep its token, so that a duplicate of it is not recorded again.
+
+        // A node also stops and demotes resources without a request. So a request to deactivate explains only one
+        // action, and is erased now. Its token stays, so that a duplicate of the request is not recorded again.
         if (!Activates(call.Action)) _receivedRequests[key] = new ActionRequest { Token = request.Token };
         var targetNode = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
         var mayBeForbidden = Activates(call.Action) && (AreInUse || world.Configuration.Locations.Count > 0);
@@ -172,8 +179,9 @@ internal sealed class ProhibitionTracker(World world)
             if (!isCovered || cluster.FindArbitratedTicket(ticket.Ticket) is not null) continue;
             var isKnownToCoordinator = request.Configuration?.Tickets.Any(known => known.Id == ticket.Id) == true;
             var coversAction = ticket.Role != Role.Promoted || call.Action == AgentAction.Promote;
-            // A ticket that was never granted has no entry. It gets the default commit, which means revoked from the
-            // beginning, whereas null means granted.
+
+            // The value null means granted. A ticket that was never granted has no entry at all, and counts as revoked
+            // by a default commit at the beginning of the run.
             var revocation = _ticketRevocations.GetValueOrDefault(ticket.Ticket, default(Commit));
             if (isKnownToCoordinator && coversAction && revocation is { } revoked)
                 yield return CreateProhibition($"the ticket {ticket.Ticket} is not granted", isTicket: true, revoked);
@@ -208,8 +216,9 @@ internal sealed class ProhibitionTracker(World world)
     private void ApplyEntry(ClusterEntry entry, Commit commit)
     {
         if (AttributeName.Of(entry.Key) is { } attribute) Attributes.RecordWrite(attribute, entry.Value, commit);
-        // The entry "head" has the operators' decisions about nodes. Tickets and promotion bans are stored as
-        // attributes.
+
+        // The entry "head" holds the operators' decisions about nodes, of which Emptied is the nodes that are in
+        // standby or locked. Tickets and promotion bans are stored as attributes.
         if (entry.Key == ClusterEntry.Decisions + "head")
             _committedStandby = Decode(entry.Value).Emptied;
         else if (entry.Key.StartsWith(GroupKeyPrefix, StringComparison.Ordinal))

@@ -12,8 +12,9 @@ namespace Ocf.Sim;
 /// </summary>
 /// <remarks>
 /// Only a stop really ends the primary role of such an instance. So if a coordinator promotes another instance without
-/// having requested that stop, there are two primaries. That is the fault of the agent, if the coordinator meant to
-/// keep the old primary as a replica. This class puts the nodes for which that is so into <c>SwitchedOver</c>.
+/// having requested that stop, there are two primaries. If the coordinator meant to keep the old primary as a replica,
+/// the agent is to blame and not the cluster. This class records those old primaries in the promoted role's
+/// <c>SwitchedOver</c> set, for which the checkers grant an exemption.
 /// </remarks>
 internal sealed class RecordedDemotionTracker(World world)
 {
@@ -42,14 +43,15 @@ internal sealed class RecordedDemotionTracker(World world)
         var instance = (to, ResourceAliases.GetOriginalId(request.Resource, world.Configuration));
         var sent = (request.View, world.Simulation.Now);
         if (request.Action == AgentAction.Demote) _announcedStops.Remove(instance);
+        // A demotion's notification (News) lists the nodes on which the same plan stops an instance.
         if (request is { Action: AgentAction.Demote, News.Transition.Stop: var stops } && stops.Contains(to))
             _announcedStops[instance] = sent;
         if (request.Action != AgentAction.Stop) return;
         _stopRequests.TryAdd(instance, sent);
 
-        // With notifications, the stop is requested in a separate round, possibly after the new promotion has begun. It
-        // was planned all along if the demotion announced it, and no fault, command or view change came in between. The
-        // coordinator then never meant to keep the instance as a replica.
+        // With notifications, the stop is requested in a later round, possibly after the new promotion has begun. By
+        // then OnPromotionBegins has added the node to SwitchedOver. Take that back if the stop was planned all along:
+        // the demotion announced it, and no fault, command or view change came in between.
         var wasAnnounced = _announcedStops.Remove(instance, out var demotion);
         var wasPlanned = wasAnnounced && demotion.View == request.View && world.Truth.LastFaultAt < demotion.At;
         if (!wasPlanned) return;
@@ -87,7 +89,7 @@ internal sealed class RecordedDemotionTracker(World world)
     /// </summary>
     private bool MayStopBeBlocked() =>
         world.Exemptions.Commands.MayHaveUnmanagedResources
-        || !world.Configuration.Groups.All(each => each.IsLookedAfter)
-        || !world.Configuration.Tickets.All(each => each.LossPolicy != "freeze")
+        || world.Configuration.Groups.Any(each => !each.IsLookedAfter)
+        || world.Configuration.Tickets.Any(each => each.LossPolicy == "freeze")
         || world.Truth.Machines.Any(each => each.HasFailedAction);
 }

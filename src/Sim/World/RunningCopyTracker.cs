@@ -6,10 +6,14 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Tracks the parameters with which each resource actually runs. MODEL: an agent sees only the copy that has the
-/// parameters of its call, as with an IP address. A stop with other parameters therefore succeeds and leaves the copy
-/// running, and a start adds a second copy. Parameters whose name begins with "reloadable" do not distinguish copies,
-/// and a reload changes them. Without any parameter the agent identifies its copy by the id, as <c>Dummy</c> does.
+/// Tracks the parameters with which each resource actually runs. Here a copy is a running resource together with the
+/// parameters that it was started with. One node may run several copies of a resource.
+/// <para>
+/// MODEL: an agent sees only the copy that has the parameters of its call, as with an IP address. So a stop with other
+/// parameters succeeds and leaves the copy running, and a start with other parameters adds a second copy. Parameters
+/// whose name begins with "reloadable" do not distinguish copies, and a reload changes them. If a resource has no
+/// parameters, the agent identifies its copy by the id, as the agent <c>Dummy</c> does.
+/// </para>
 /// </summary>
 internal sealed class RunningCopyTracker(GroundTruth truth, ClusterConfiguration cluster)
 {
@@ -27,6 +31,7 @@ internal sealed class RunningCopyTracker(GroundTruth truth, ClusterConfiguration
     public bool IsRunning(Resource resource, NodeId node) =>
         CopiesOn(resource, node).Exists(each => AreSameCopy(each, resource));
 
+    /// <summary>Returns the nodes that run a copy whose settings differ from the configured ones.</summary>
     public NodeSet OutdatedOn(Resource configured) => truth.Resource(configured.Index).ActiveOn
         .Where(node => !CopiesOn(configured, node).TrueForAll(each => HaveEqualSettings(each, configured)));
 

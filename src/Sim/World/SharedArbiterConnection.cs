@@ -7,11 +7,13 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Connects the cluster of another site to the ticket arbiters, which belong to the first world. The connection is
-/// subject to that cluster's witness faults, and to those of the first world that name no nodes.
+/// Connects the cluster of another site to the ticket arbiters. That cluster lives in a simulated world of its own,
+/// whereas the arbiters belong to the first world, which holds the scenario's own cluster. The connection suffers from
+/// the other cluster's witness faults, and from those faults of the first world that are not limited to certain nodes.
 /// </summary>
 internal sealed class SharedArbiterConnection(World firstWorld, IOtherCluster otherCluster)
 {
+    // The last answer that each arbiter has given to this site about each ticket.
     private readonly Dictionary<(string Ticket, string Host), TicketAnswer> _lastAnswers = [];
 
     public void CallArbiter(ArbiterCall call, WitnessExchange exchange)
@@ -43,13 +45,14 @@ internal sealed class SharedArbiterConnection(World firstWorld, IOtherCluster ot
         }
     }
 
-    /// <summary>The term that an arbiter has stored; null while it has a fault.</summary>
+    /// <summary>The ticket's term that an arbiter has stored; null while the arbiter has a fault.</summary>
     public TicketTerm? TermOf(string host, string ticket) =>
         Enum.GetValues<WitnessFaultKind>().Any(kind => firstWorld.Witnesses.HasFault(kind, host))
             ? null
             : firstWorld.Witnesses.GetArbiter(host).TermOf(ticket);
 
     /// <inheritdoc cref="IRivalSite.AwaitedSite"/>
+    /// <remarks>That is the first holder that an arbiter has named from a term before its current term.</remarks>
     public string? FindAwaitedSite(ArbitratedTicket ticket) => (
         from arbiter in ticket.Arbiters
         let answer = _lastAnswers.GetValueOrDefault((ticket.Id, arbiter.Host))

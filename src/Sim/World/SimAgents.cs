@@ -14,11 +14,15 @@ namespace Ocf.Sim;
 /// and ends when the power is lost. Resources never fail by themselves.
 /// </summary>
 /// <remarks>
+/// <para>
 /// An action goes through these steps. <see cref="Ask"/> draws its duration and schedules its end.
 /// <see cref="OnEnded"/> applies its effect and chooses the exit code. <see cref="FinishAction"/> writes the agent's
-/// attributes, and <see cref="SendReply"/> answers the daemon. The promotion of a database has one more step before its
-/// effect. With Ocf's own agent it waits for an election by the keeper, the process that manages the node's copy of the
-/// database. With a <see cref="SimPgsqlAgent"/> it first marks the other copies as outdated.
+/// attributes, and <see cref="SendReply"/> answers the daemon.
+/// </para>
+/// <para>
+/// The promotion of a database has one more step before its effect. With Ocf's own agent, it waits until the keeper has
+/// won the database's election. With a <see cref="SimPgsqlAgent"/>, it first marks the other copies as outdated.
+/// </para>
 /// </remarks>
 internal sealed class SimAgents : IAgentRunner, IWorldPart
 {
@@ -99,7 +103,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         || Faults.ResourcesWithLatentFault.Any(resource => _world.Truth.IsActive(resource, _node.Id)
             && _world.Configuration.Resources[resource].Monitor > TimeSpan.Zero);
 
-    /// <summary>Null for a resource without data.</summary>
+    /// <summary>Returns the agent of an <c>ocf:heartbeat:pgsql</c> resource; null for any other resource.</summary>
     public SimPgsqlAgent? DatabaseAgentOf(int resource) =>
         _world.Truth.Database(resource) is { } data ? new SimPgsqlAgent(_world, _node, resource, data) : null;
 
@@ -109,8 +113,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         // The node's file may number the resources differently than the world does.
         var index = _world.IndexOf(call.Definition);
         if (index != call.Resource) call = call with { Definition = call.Definition with { Index = index } };
-        // Former is the definition before a reload. An agent cannot reload the parameters by which it identifies the
-        // running resource, such as an IP address.
+
+        // For a reload, Former is the previous definition. The reload is refused if it changes a parameter by which the
+        // agent identifies the running resource, such as an IP address.
         if (call.Former is { } previous && !RunningCopyTracker.AreSameCopy(previous, call.Definition))
         {
             var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, Reason: "");
@@ -143,7 +148,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         _world.Truth.OnActionBegins(call, _node.Id);
         if (call.Action == AgentAction.Start) _world.Operators.ConfirmedCommands.OnStart(_node.Id, call.Resource);
         run.Migration?.Begin();
-        // The keeper simulates the duration of a promotion, so the agent adds only that of a monitor.
+        // For a promotion through a keeper, the keeper simulates the duration. The agent adds only a monitor's time.
         var normalDuration = ModelOf(call.Resource).Of(run.Keeper is null ? call.Action : AgentAction.Monitor);
         var duration =
             _random.Draw(run.Fault is { Kind: ResourceFaultKind.Slow } slow ? slow.Duration : normalDuration);
@@ -178,6 +183,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (occurrence.Code == TimedOutCode) OnTimedOut(run);
         else if (occurrence.Code == PollStartCode) ReplySuccessWhenReady(run);
         else if (occurrence.Code == KeeperAnsweredCode) OnKeeperAnswered(run, (int)occurrence.Number);
+        // The rest is EndedCode. The promotion of a database first takes its extra step.
         else if (run is { Keeper: { } keeper, DoesItsWork: true }) AwaitElection(run, keeper);
         else if (run is { PreparingAgent: { } agent, DoesItsWork: true }) PreparePromotion(run, agent);
         else OnEnded(run);
@@ -242,8 +248,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     }
 
     /// <summary>
-    /// Lets the agent write the attributes that mark the other copies as outdated. The action's end is then scheduled
-    /// again: at once if the writes are committed, and otherwise after a pause, which repeats them until the timeout.
+    /// Lets the agent write the attributes that mark the other copies as outdated, and then schedules the action's end
+    /// again. If the writes are committed, the action ends at once. Otherwise it returns here after a pause and repeats
+    /// the writes, until it times out.
     /// </summary>
     private void PreparePromotion(AgentRun run, SimPgsqlAgent agent)
     {
@@ -301,6 +308,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         if (run.Fault is { Kind: not ResourceFaultKind.Slow } fault)
         {
+            // The agent exits with the injected code. Only under the fault Partial has it done its work first.
             var reason = fault.Kind == ResourceFaultKind.Lie ? "" : "injected failure";
             if (fault.Kind == ResourceFaultKind.Partial) ApplyEffect(run);
             FinishAction(run, AgentOutcome.Exited, fault.ExitCode, reason);
@@ -314,6 +322,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
+        // The action fails if another running resource still uses this resource's storage.
         if (isRunning && BusyStorage.FindUser(_world, run.Call, _node.Id) is { } user)
         {
             FinishAction(run, AgentOutcome.Exited, GeneralError, $"busy: {user.Id} uses it");
@@ -458,6 +467,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 ModelOf(resource.Index).Attributes.FirstOrDefault(each => each.Name == name.Name) is { } modelledScore
                     ? ValueOf(modelledScore, resource.Index)
                     : ScoreOf(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
+
+            // If the score has changed, write it, and reply only when the write is answered.
             if (_node.Stack?.Of<IAttributes>().Find(name) != score)
             {
                 var call =
@@ -485,6 +496,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             // The agent waits for the write of its own promotion score, so that is set when the action finishes.
             if (definition.IsPromotable && name == AttributeName.PromotionScore(owner, definition.Id)) continue;
             var value = ValueOf(attribute, resource);
+
+            // Skip a value that was already sent and has taken effect.
             if (_sentAttributes.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value)
                 continue;
             _sentAttributes[name] = value;
@@ -526,17 +539,22 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (!isExpected) _world.Truth.OnActionFailed(run.Call, _node.Id, outcome, exitCode);
         if (!isExpected) _failedResources.Add(resource.Index);
         else if (run.Call.Action == AgentAction.Start) _failedResources.Remove(resource.Index);
-        // An agent that has done its work reports the true state. A faulty one misleads the node if its exit code looks
-        // like a real result: an expected code, or any code of a probe other than a general error.
+
+        // Tell the test oracle whether the node now knows the true state. An agent that has done its work reports that
+        // state. A faulty agent misleads the node if its exit code looks like a real result: an expected code, or any
+        // code of a probe other than a general error.
         var isMisleading = outcome == AgentOutcome.Exited && (isExpected || (isProbe && exitCode != GeneralError));
         if (run.DoesItsWork && run.Call.Action != AgentAction.Notify)
             _world.Truth.OnStateReported(resource.Index, _node.Id, isProbe);
         else if (!run.DoesItsWork && isMisleading) _world.Truth.Resource(resource.Index).UnnoticedChangeOn += _node.Id;
+
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         // The digest stands for the reply in the hash of the run.
         var digest = (ulong)outcome << 32 | (uint)exitCode;
         _world.Simulation.Schedule(
             delay: 0, new ScheduledEvent(_node, NodeInput.Reply, _node.IncarnationCount, run.Component, reply, digest));
+
+        // If the daemon watches the resource's process directly, let that simulated process follow the action.
         if (!SimResourceProcess.IsNeeded(resource)) return;
         _processes ??= new SimResourceProcess?[_world.Configuration.Resources.Count];
         var process = _processes[resource.Index] ?? new SimResourceProcess(_world, _node, resource);

@@ -12,13 +12,18 @@ namespace Ocf.Sim;
 /// Simulates an arbiter process and its disk. MODEL: unless a fault keeps it down, it starts with the first request. A
 /// crash keeps a random prefix of the writes that were not yet durable. Requests may overtake each other.
 /// </summary>
+/// <param name="name">The arbiter's host name, by which nodes and faults refer to it.</param>
 internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDisk
 {
     private readonly WireWriter _writer = new();
+
+    // The writes that are not durable yet. Record is null for a deletion.
     private readonly Queue<(StoreChange Change, Record? Record)> _unsynced = new();
 
     // The reply callbacks of the requests that the arbiter has not answered yet.
     private readonly List<Action<Message?, string>> _pendingReplies = [];
+
+    // The last connection of each node.
     private readonly List<WitnessExchange> _connections = [];
     private StoredRecords _stored = new();
 
@@ -80,7 +85,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
     public bool IsAvailableTo(NodeId node) => !world.Network.Cables.Unplugged.Contains(node)
         && !Enum.GetValues<WitnessFaultKind>().Any(kind => Witnesses.HasFault(kind, name, node));
 
-    /// <summary>Returns the ticket's grant or revocation as persisted on the arbiter's disk.</summary>
+    /// <summary>Returns the ticket's term, which is its last grant or revocation, as stored on the disk.</summary>
     public TicketTerm TermOf(string ticket) => _stored.Bytes.Select(bytes => Composition.Codec.DecodeRecord(bytes))
         .OfType<TicketRecord>().FirstOrDefault(each => each.Ticket == ticket)?.Term ?? TicketTerm.None;
 
@@ -99,6 +104,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
 
     void IArbiterPorts.Answer(object call, Message? answer, string error)
     {
+        // The host hands back the object that Receive gave it with the request, which is the reply callback.
         var reply = (Action<Message?, string>)call;
         var wasUnanswered = _pendingReplies.Remove(reply);
         Invariant.That(wasUnanswered);
@@ -164,7 +170,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         _lastSyncEndsAt = Math.Max(_lastSyncEndsAt + 1, now + Witnesses.DrawDelay(name));
         Witnesses.Schedule(_lastSyncEndsAt - now, () =>
         {
-            // The arbiter has crashed since the write began.
+            // Drop the write if the arbiter has crashed since it began.
             if (host != _host) return;
             if (Witnesses.HasFault(WitnessFaultKind.CrashOnWrite, name))
             {

@@ -7,11 +7,13 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates a copy of the cluster that uses the same arbiter or quorum disks, as one process around the real
-/// <see cref="WitnessClient"/>. MODEL: only one of its nodes polls, and its views follow a script. There are two kinds.
-/// A cloned copy is a duplicate of one node's machine: it has that node's stored state, and claims the witness's vote
-/// alone. A restored copy comes from a backup, and so is a new generation: its view alternates between all nodes and
-/// one node, which then claims the vote.
+/// Simulates a foreign copy of the cluster that uses the same arbiter or quorum disks. It consists of one process
+/// around the real <see cref="WitnessClient"/>. MODEL: only one of its nodes polls, and its views follow a script.
+/// <para>
+/// There are two kinds. A cloned copy is a duplicate of one node's machine: it has that node's stored state, and claims
+/// the witness's vote for itself alone. A restored copy comes from a backup, and so is a new generation. Its view
+/// alternates between all nodes and a single node, and in the single-node view it claims the vote.
+/// </para>
 /// </summary>
 internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfiguration cluster)
 {
@@ -159,9 +161,11 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     private QuorumDiskReply CallQuorumDisk(QuorumDiskCall call)
     {
         var disk = Witnesses.GetDisk(call.Device);
-        // A clone has no set of occupied disks, and so may always claim a disk.
+        // For a clone _occupiedDisks is null, so a clone may always claim a disk.
         var wasFoundOccupied = _occupiedDisks is not null && _occupiedDisks.Contains(call.Device);
         var reply = disk.AnswerCopy(self, call, mayClaimDisk: call.Erases || !wasFoundOccupied);
+
+        // Remember whether the disk holds a sector of a generation that is not a copy.
         var isOccupied = reply.Sectors.Select(QuorumDiskDevice.DecodeSector).Any(
             sector => sector is not null && !Witnesses.CopiedGenerations.Contains(sector.Report.Generation));
         if (isOccupied) _occupiedDisks?.Add(call.Device);

@@ -8,8 +8,9 @@ namespace Ocf.Sim;
 /// <summary>
 /// Simulates the cluster file of one machine. MODEL: each call takes milliseconds, and an occasional write up to three
 /// seconds. Addresses and parameters are always valid. The file survives every crash and every disk replacement. While
-/// the disk is full or failing, neither the cluster's id nor a revision whose write may be deferred can be written.
-/// Calls that touch files are made one at a time, and have no timeout.
+/// the disk is full or failing, the evidence cannot be written. Nor can a revision with <c>MayWriteLater</c>, which the
+/// node then runs while the disk keeps the older file. Calls that touch files are made one at a time, and have no
+/// timeout.
 /// </summary>
 /// <remarks>
 /// The "evidence" is a note beside the cluster file that says to which cluster and generation the machine belongs, and
@@ -95,6 +96,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
     {
         if (occurrence.Incarnation != node.IncarnationCount || occurrence.Content is not ConfigurationCall call) return;
         var fault = node.Disk.Fault;
+
+        // The call fails if the file cannot be accessed, or if the new file names a key that the machine lacks.
         var error = fault == DiskFaultKind.ConfigError ? node.Disk.Error : "";
         if (error == "")
         {
@@ -147,8 +150,9 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             return;
         }
 
-        // IsNew tells the daemon that it has just learned of the revision. It is set only while this method runs, so
-        // that a later start treats the revision as one that it found on its disk.
+        // Agreed.IsNew tells the daemon that it has just learned of the revision. The flag stays set in 'next' only
+        // while the daemon receives it below. It is cleared afterwards, so that a later start treats the revision as
+        // one that it found on its disk.
         var settledRevision = next with { Agreed = next.Agreed with { IsNew = false } };
         ((SimFile)install.File).OnApplied?.Invoke(settledRevision);
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));

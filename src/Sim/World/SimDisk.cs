@@ -40,7 +40,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private readonly Queue<Pending> _cache = new();
     private readonly WireWriter _writer = new();
 
-    // For each start of the daemon: its incarnation, and the ReplacementCount at that time.
+    // For each start of the daemon: its incarnation, and which disk it had, identified by the ReplacementCount.
     private readonly List<(ulong Incarnation, int Disk)> _starts = [];
 
     // The durable content.
@@ -57,7 +57,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private long _waitingBytes;
 
     // As in the real store, one slow sync covers all writes that waited for it. Otherwise a backlog would grow without
-    // bound. This is the _syncGeneration of that sync, and the number of its writes that have yet to complete.
+    // bound. Attempt is the _syncGeneration of that sync. Left is the number of its writes that have yet to complete.
     private (int Attempt, int Left) _batch;
 
     // Incremented to cancel the scheduled drains of the cache.
@@ -106,12 +106,14 @@ internal sealed class SimDisk : IDisk, IWorldPart
     public long WriteCount { get; private set; }
 
     /// <summary>
-    /// If set, the next crash leaves the disk in this legal state; see <see cref="CrashStateCount"/>.
+    /// Chooses the state that the next crash leaves, as a number below <see cref="CrashStateCount"/>: twice the number
+    /// of pending writes that survive, plus one if the next write is torn. Null leaves that to chance.
     /// </summary>
     public int? PlannedState { get; set; }
 
     /// <summary>
-    /// How many states a crash could leave now: each prefix of the unsynced writes, the next one torn or absent.
+    /// How many states a crash could leave now. Any prefix of the pending writes may survive, and the write after that
+    /// prefix is either torn or absent.
     /// </summary>
     public int CrashStateCount => 2 * _pending.Count + 1;
 
@@ -147,6 +149,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
         }
 
         if (occurrence.Incarnation != _syncGeneration) return;
+
+        // The sync has ended. It fails if the disk is broken, or has no space for the write.
         if (_fault is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pending.Peek().Change.Length))
         {
             // _isSyncing stays true, so no further write is confirmed in this incarnation.
@@ -162,7 +166,10 @@ internal sealed class SimDisk : IDisk, IWorldPart
         StartNextSync();
     }
 
-    /// <summary>Injects a fault, or ends the current one. Data that is already damaged stays damaged.</summary>
+    /// <summary>
+    /// Injects a fault, or ends the current one. Data that is already damaged stays damaged.
+    /// <paramref name="duration"/> is the latency of a slow disk, or under <c>LoseSync</c> the time in the cache.
+    /// </summary>
     public void SetFault(DiskFaultKind kind, SpanDistribution duration)
     {
         // These three faults strike once, and leave the lasting fault as it is.
@@ -235,8 +242,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         _syncGeneration++;
         _isSyncing = false;
-        // A planned state is twice the number of kept writes, plus one if the next write is torn. Without a plan, the
-        // number of kept writes is random.
+        // See PlannedState for the encoding. If it is null, so are the remainder and the quotient.
         var isTorn = _fault == DiskFaultKind.Torn || PlannedState % 2 == 1;
         var plannedKeptWrites = PlannedState / 2;
         var keptWrites = plannedKeptWrites ?? _random.Below(_pending.Count + 1);

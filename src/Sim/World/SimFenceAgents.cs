@@ -28,13 +28,15 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     // The agents that a peer has reported as fencing storage.
     private readonly HashSet<string> _reportedByPeers = [];
 
-    // The agents that the node has stored as fencing storage, and the ReplacementCount of the disk that holds this
-    // list.
+    // The agents that the node has stored on its disk as fencing storage. Disk identifies that disk by its
+    // ReplacementCount.
     private (int Disk, string[] Agents) _remembered = (0, []);
     private RandomSource? _random;
 
     // How long agents have hung since the last ConsumeDelay. Hangs overlap, so this is the longest one.
     private long _hangTicks;
+
+    // How many retries have been scheduled in this process, which determines the delay of the next.
     private long _retries;
 
     public NodeId? Owner => node.Id;
@@ -49,6 +51,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
             GetAbilities(device, acceptsCachedFailure: true),
             IsRememberedAsUnfencing(device),
             _reportedByPeers.Contains(device.Agent)));
+
+        // Return the same instance if no device's scope has a different source than before.
         var isUnchanged = scoped.Fencing.Select(OriginOf).SequenceEqual(file.Fencing.Select(OriginOf));
         return isUnchanged ? file : scoped;
 
@@ -63,7 +67,10 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
             _remembered = (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Program.File)]);
     }
 
-    /// <summary>Records a peer's report about an agent, for which the node restarts within its process.</summary>
+    /// <summary>
+    /// Records a peer's report that the agent fences storage. The report outlasts the restart that it causes, because
+    /// the node restarts within the same process.
+    /// </summary>
     public void RecordPeerReport(string agent) => _reportedByPeers.Add(agent);
 
     /// <summary>Retries the agents whose meta-data could not be read.</summary>
@@ -80,6 +87,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
             return;
         }
 
+        // No call waits for these retries, so their hangs delay nothing.
         _hangTicks = 0;
         world.Simulation.Schedule(NextRetryDelay(), occurrence);
     }
@@ -121,8 +129,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     private long NextRetryDelay() => AgentScopes.GetRetryDelay(node.Program.File, _retries++).Ticks;
 
     /// <summary>
-    /// Returns the file as written. The simulator's copy also says what the devices really fence, which no node may
-    /// see.
+    /// Returns the file as an operator wrote it. The simulator's version is annotated with what the devices really
+    /// fence, which the node must find out by itself.
     /// </summary>
     private static ClusterConfiguration AsWritten(ClusterConfiguration file)
     {

@@ -37,8 +37,9 @@ internal sealed class SimFenceDevice : IWorldPart
     private NodeSet _cutNodes;
     private NodeSet _reportedCut;
 
-    // A disk with reservations admits only registered nodes, so all its targets start as cut. But it has no reservation
-    // until the first node registers, and until then all can write. These are the targets until that time, then none.
+    // A disk with SCSI reservations admits only registered nodes, so all its targets start as cut. But the reservation
+    // exists only once the first node has registered, and until then all nodes can write. This field holds the targets
+    // until that first registration, and is empty afterwards.
     private NodeSet _unreserved;
 
     public SimFenceDevice(World world, int index)
@@ -84,8 +85,8 @@ internal sealed class SimFenceDevice : IWorldPart
         _faults.Exists(fault => fault is { Kind: DeviceFaultKind.DriverError, Remaining: null } && fault.Affects(node));
 
     /// <summary>
-    /// Whether a fault keeps the requester from fencing the target. A board that is powered by its machine works as
-    /// long as that machine has power.
+    /// Whether a fault keeps the requester from fencing the target. The fault <c>BoardDead</c> is a management board
+    /// that draws its power from the target, so that fault matters only while the target is off.
     /// </summary>
     public bool PreventsFencing(NodeId requester, NodeId target) => _faults.Exists(fault => fault.Affects(requester)
         && (fault.Kind != DeviceFaultKind.BoardDead || !_world.Nodes[target.Index].HasPower));
@@ -180,9 +181,9 @@ internal sealed class SimFenceDevice : IWorldPart
     }
 
     /// <summary>
-    /// Decides whether the device completes a session although its agent is gone. It does so always under the fault
-    /// <c>Late</c>, and by a coin flip if the request has been sent and does not hang. This is how two nodes with a
-    /// device each can fence each other, unless a delay separates their requests.
+    /// Decides whether the device completes a session although the requester's agent is gone. Under the fault
+    /// <c>Late</c> it always does. Otherwise a coin flip decides, provided that the request has been sent and does not
+    /// hang. This is how two nodes can fence each other at the same time, unless a delay separates their requests.
     /// </summary>
     private bool ContinuesWithoutAgent(FenceSession session)
     {
@@ -211,8 +212,10 @@ internal sealed class SimFenceDevice : IWorldPart
             reply = new PowerReply(id, PowerOutcome.Failed, "the device reports an error");
         else if (session.Step.Refusal is { } refusal) reply = new PowerReply(id, PowerOutcome.Failed, refusal);
         else reply = new PowerReply(id, state, Reason: "");
-        // MODEL: on every second node, a failing agent exits with 2. For a status query that code also means "off", so
-        // the reply says that the exit code is its only evidence.
+
+        // MODEL: on nodes with an even index, a failing agent exits with 2. For a status query that code also means
+        // "off". So the reply says "off", and IsBareExitCode says that the exit code is the only evidence for that.
+        // A stateless agent has no status to query.
         var failsOnEvenNode = fault == DeviceFaultKind.Error && session.Requester.Id.Index % 2 == 0;
         var isPowerSwitch = !LeavesPower && session.Call.Device is { IsHeuristic: false, IsPoisonPill: false };
         if (failsOnEvenNode && isPowerSwitch && !session.Step.IsStateless)
@@ -233,13 +236,14 @@ internal sealed class SimFenceDevice : IWorldPart
     private void StartSession(FenceSession session)
     {
         session.Fault = ConsumeSessionFault(session.Requester.Id, session.Call.Target, out var faultDuration);
+
         // MODEL: fence_kdump waits for a message from the target's crash kernel, and so normally times out. A scenario
-        // simulates a crash dump by giving the device the 'slow' fault. If the target is then dead, the message arrives
-        // after that fault's duration. Any other request to the device is then answered without a fault.
+        // simulates a crash dump by giving the device the fault Slow while the target is off. The message then arrives
+        // after that fault's duration. During a dump, a request other than Off is answered without a fault.
         var isDumping = session.Fault == DeviceFaultKind.Slow && !_world.Nodes[session.Call.Target.Index].HasPower;
         if (session.Call.Device.IsKdump && !isDumping) session.Fault = DeviceFaultKind.Hang;
         else if (session.Call is { Device.IsKdump: true, Action: not PowerAction.Off }) session.Fault = null;
-        // A refusal means that the node will not even run the agent for this request.
+        // Step.Refusal is set if the node will not even run the agent for this request.
         if (session.Step.Refusal is not null) session.Fault = DeviceFaultKind.Error;
         if (session.Fault == DeviceFaultKind.Hang) return;
         var duration = session.Fault switch
@@ -311,6 +315,8 @@ internal sealed class SimFenceDevice : IWorldPart
             _ => new PowerReply(id, IsSwitchedOn(target) ? PowerOutcome.On : PowerOutcome.Off, Reason: ""),
         });
         RemoveSession(session);
+
+        // An agent that fences by rebooting switches the target on again by itself.
         if (session.Step.Action == "reboot" && session.Fault != DeviceFaultKind.Error && HasCut(target.Id))
             target.PowerOn();
     }
@@ -339,6 +345,7 @@ internal sealed class SimFenceDevice : IWorldPart
         {
             case PowerAction.Off:
                 _cutNodes += target.Id;
+                // A machine with several power supplies runs until all of them are cut.
                 if (!_world.FenceDevices.AreSuppliesCut(target.Id)) break;
                 var kind = target.Id == session.Call.Target ? FencingKind.Cut : FencingKind.CutInstead;
                 RecordFencing(session, kind, target.Id, PowerOutcome.Off);
@@ -369,7 +376,8 @@ internal sealed class SimFenceDevice : IWorldPart
 
     private bool IsSwitchedOn(SimNode node) => (node.HasPower || LeavesPower) && !_cutNodes.Contains(node.Id);
 
-    // The node on the wrong outlet. It is always the same one, as with a miswired cable.
+    // Returns the node on the wrong outlet: the device's next target, wrapping around. It is always the same node, as
+    // with a miswired cable.
     private NodeId MiswiredNodeFor(NodeId requestedTarget)
     {
         var targets = _world.Configuration.Fencing[_index].Targets;
@@ -417,6 +425,7 @@ internal sealed class SimFenceDevice : IWorldPart
         }
         else
         {
+            // A status or power-on request. It may still be the first confirmation of an earlier fencing.
             if (outcome == PowerOutcome.Off && ShowsUnconfirmedCut(session))
                 _world.Truth.OnFenceAnswered(session.Requester.Id, session.Call.Target, outcome);
             RecordFencing(session, FencingKind.Told, session.Call.Target, outcome);

@@ -6,10 +6,11 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates the power switches. A device serves one session at a time, first come first served. The power is cut when
-/// the action completes, and then the answer travels back. A session outlives the daemon that requested it. If its
-/// agent times out or its machine loses power, a queued session ends, but the device may still carry out one that has
-/// reached it. A device reaches its outlets regardless of the cluster's network.
+/// Holds the simulated fence devices, and routes each node's calls to them. A device serves one session (request) at a
+/// time, in order of arrival. The power is cut when the action completes, and then the answer travels back. A session
+/// outlives the daemon that requested it. If the requesting agent times out or its machine loses power, a queued
+/// session is dropped, but the device may still carry out a session that has already reached it. A device reaches its
+/// outlets regardless of the cluster's network.
 /// </summary>
 internal sealed class SimFenceDevices
 {
@@ -78,6 +79,7 @@ internal sealed class SimFenceDevices
         foreach (var device in _devices) device.OnPowerRestored(node);
     }
 
+    /// <summary>The interface through which one node's daemon calls the fence devices.</summary>
     private sealed class Port(SimFenceDevices devices, NodeId node) : IPowerSwitch
     {
         public void Ask(int component, PowerCall call)
@@ -92,6 +94,8 @@ internal sealed class SimFenceDevices
             }
 
             var requester = devices._world.Nodes[node.Index];
+
+            // A health check reads the agent's meta-data again if that has failed. Other calls accept the failure.
             var abilities = call.Device.IsWatchdog
                 ? FenceAbilities.Unknown
                 : requester.FenceAgents
@@ -114,7 +118,7 @@ internal sealed class FenceSession(SimNode requester, int component, PowerCall c
 
     public PowerCall Call { get; } = call;
 
-    /// <summary>The input that the fence agent receives.</summary>
+    /// <summary>The action and options with which the fence agent is run, or the reason why it is not run.</summary>
     public FenceStep Step => field ??= new FenceAgent(Call.Device, abilities).GetStepOrRefusal(Call);
 
     /// <summary>How long reading the agent's meta-data has delayed this session.</summary>

@@ -39,14 +39,18 @@ internal sealed record FileRecipe(
         var haveCommandsChangedMembers = (Removed | Added).Overlaps(Edited.MemberNodes);
         if (!haveCommandsChangedMembers) return change.AppliedTo(Edited);
         var withoutTwoNode = (change with { IsTwoNode = false }).AppliedTo(Edited);
+
         // two-node needs two members with one vote each, no zones or other quorum rules, and shared fence devices.
-        var isPair = withoutTwoNode is { MemberNodes.Count: 2, Quorum.HasRules: false, Properties.FencingEnabled: true }
-            && withoutTwoNode.MemberNodes
-                .Where(node => withoutTwoNode.Nodes[node.Index] is not { Votes: 1, Zone: "" }).IsEmpty
-            && withoutTwoNode.Fencing.All(device => device.IsShared);
+        var isFencedPair =
+            withoutTwoNode is { MemberNodes.Count: 2, Quorum.HasRules: false, Properties.FencingEnabled: true };
+        if (!isFencedPair) return withoutTwoNode;
+        var membersWithZoneOrOtherVotes =
+            withoutTwoNode.MemberNodes.Where(node => withoutTwoNode.Nodes[node.Index] is not { Votes: 1, Zone: "" });
+        var isPair = membersWithZoneOrOtherVotes.IsEmpty && withoutTwoNode.Fencing.All(device => device.IsShared);
         return isPair ? (change with { IsTwoNode = true }).AppliedTo(Edited) : withoutTwoNode;
     }
 
+    /// <summary>Returns the recipe after a command has added the node.</summary>
     public FileRecipe WithNode(NodeId node) =>
         this with { Removed = Removed - node, Added = (Added + node) & Change.Absent };
 
@@ -65,7 +69,7 @@ internal sealed class SimFileRegistry(ClusterConfiguration initialCluster)
     private readonly Dictionary<FileRecipe, SimFile> _filesByRecipe = [];
     private readonly FileRecipe _initialRecipe = new(initialCluster, new ClusterChange(), SimKeys.InitialKeys);
 
-    /// <summary>Called whenever a node applies a file that was made by its recipe alone.</summary>
+    /// <summary>Called whenever a node applies a file that was added with <see cref="Add(FileRecipe)"/>.</summary>
     public Action<ClusterConfiguration, FileRecipe>? OnApplied { get; set; }
 
     public SimFile Add(FileRecipe recipe) =>
@@ -85,7 +89,7 @@ internal sealed class SimFileRegistry(ClusterConfiguration initialCluster)
     }
 
     /// <summary>
-    /// Returns the recipe of a revision. One that is not in the registry has that of the initial cluster.
+    /// Returns the recipe of a revision. A revision that is not in the registry has the recipe of the initial cluster.
     /// </summary>
     public FileRecipe RecipeOf(ClusterConfiguration revision) => Find(revision.Agreed.Text)?.Recipe ?? _initialRecipe;
 

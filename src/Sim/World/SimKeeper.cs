@@ -18,8 +18,13 @@ namespace Ocf.Sim;
 internal sealed class SimKeeper(World world, SimReplication replication, NodeId id, int resource, RandomSource random)
     : IWorldPart
 {
-    private const int PollMs = 250, UrgentPollMs = 20, RetryMs = 1000, QuietAfterFaultMs = 15_000,
-        StartTimeoutMs = 5000;
+    private const int PollMs = 250;
+    private const int UrgentPollMs = 20;
+    private const int RetryMs = 1000;
+    private const int StartTimeoutMs = 5000;
+
+    /// <summary>For this long after a fault, the keeper also publishes mere progress of its copy.</summary>
+    private const int QuietAfterFaultMs = 15_000;
 
     private static readonly TimeSpan ArchiveCheckTime = TimeSpan.FromSeconds(1);
 
@@ -35,6 +40,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     // When the promotion was requested or, once it is done, when the server became the primary.
     private Instant _promotionStageAt;
+
+    // When the copy's report was last published.
     private Instant _publishedAt;
 
     // The id of the promotion that the agent has requested; zero if there is none.
@@ -46,6 +53,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     // How often the server was killed since it last streamed or served as the primary.
     private int _killCount;
+
+    // Incremented with each new timer, so that the events of earlier timers are ignored.
     private long _timerGeneration;
 
     // The time limit of the start action; zero once the cluster has a current report of the copy.
@@ -183,8 +192,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         var input = BuildInput(settings);
         if (input.Local.IsStreaming || Server.IsPrimary) _killCount = 0;
         Server.HoldsArchiving = input.State?.Record.HoldsArchiving ?? Server.HoldsArchiving;
-        // A commit is over once the record has a new revision.
-        _isCommitting &= input.State is null || input.State.Revision == _revisionBeforeCommit;
+        // A write of the record is over once the record has a new revision.
+        if (input.State is not null && input.State.Revision != _revisionBeforeCommit) _isCommitting = false;
         PublishReport(input);
         TrackProcedureStage();
         var step = world.Options.CopyRules(_election.Observe(input));
@@ -197,7 +206,9 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         ScheduleWakeUp(DrawWakeUpDelayMs(step));
     }
 
-    /// <summary>Tells the oracle when the procedure has a new stage, or is in one that stops this primary.</summary>
+    /// <summary>
+    /// Tells the test oracle when the procedure has reached a new stage, or is in a stage that stops this primary.
+    /// </summary>
     private void TrackProcedureStage()
     {
         if (Procedure is { } procedure)
@@ -240,8 +251,10 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     {
         var isQuiet = world.Simulation.Now - world.Truth.LastFaultAt > QuietAfterFaultMs * TimeSpan.TicksPerMillisecond;
         if (CopyRules.BuildReport(input) is not { } report) return;
-        var isNew =
-            report.NeedsPublishing(input.State?.ReportOf(id), isQuiet ? TimeSpan.Zero : Node.Now - _publishedAt);
+
+        // Progress alone is published once enough time has passed. In a quiet cluster, pretend that none has.
+        var timeSincePublished = isQuiet ? TimeSpan.Zero : Node.Now - _publishedAt;
+        var isNew = report.NeedsPublishing(input.State?.ReportOf(id), timeSincePublished);
         if (isNew && _connection?.TryPublish(report) == true) _publishedAt = Node.Now;
         // The cluster has the current report of a server that has finished starting, so the start action may end.
         if (!isNew && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
@@ -257,9 +270,9 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     }
 
     /// <summary>
-    /// Marks the asynchronous writes that are older than the lag limit as protected: no failover may lose them. The
-    /// record lists the "near" standbys, those within that limit. So a primary that leaves the record unchanged asserts
-    /// that they have all such writes.
+    /// With asynchronous replication, marks the writes that are older than the lag limit as protected: no failover may
+    /// lose them. The record lists the standbys that are within that limit, and the primary must update the list when
+    /// one falls behind. So a primary that leaves the record unchanged asserts that they have all such writes.
     /// </summary>
     private void MarkLaggedWritesSafe(DatabaseSettings settings)
     {
@@ -428,7 +441,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         }
 
         _promotionStageAt = Node.Now;
-        if (_promotionId == 0)
+        var wasAbandoned = _promotionId == 0;
+        if (wasAbandoned)
         {
             Server.Stop(isClean: false);
             return;

@@ -20,8 +20,9 @@ internal sealed class SimKeys(World world, SimNode node)
     public IReadOnlyList<string> InUse { get; set; } = InitialKeys;
 
     /// <summary>
-    /// The key to which a new cluster key is encrypted for this node, in an "envelope". It depends on the incarnation,
-    /// so an envelope opens only in the one that it was made for. MODEL: the envelope is simply this key.
+    /// The node's public key. During a rotation, the new cluster key is encrypted to it, and the result is called an
+    /// envelope. Each incarnation has its own public key, so it cannot open an envelope that was made for an earlier
+    /// one. MODEL: an envelope is simply the public key for which it was made.
     /// </summary>
     private Payload PublicKey => new(BitConverter.GetBytes(node.IncarnationCount));
 
@@ -32,7 +33,8 @@ internal sealed class SimKeys(World world, SimNode node)
     {
         var sharesKey = ReferenceEquals(InUse, sender.Keys.InUse) || InUse.Any(sender.Keys.InUse.Contains);
         if (sharesKey) return true;
-        // A removed node and a member may still exchange certain messages under the removed node's retired key.
+        // A removed node and a member may still exchange certain messages under the removed node's retired key. The
+        // first test is for a member that receives from a removed node, and the second is for the reverse.
         return (RetiredKeyMessageFilter.MayReceive(message) && HasRetiredKeyOf(sender))
             || (RetiredKeyMessageFilter.MaySend(message) && sender.Keys.HasRetiredKeyOf(node));
     }
@@ -67,6 +69,7 @@ internal sealed class SimKeys(World world, SimNode node)
         return !isReachable || !other.Keys.InUse.Contains(InUse.ElementAtOrDefault(keyIndex));
     });
 
+    /// <summary>Creates a key with a unique file name. The receivers' public keys serve as their envelopes.</summary>
     public KeyMade CreateKey(MakeKey call)
     {
         _createdKeyCount++;
