@@ -42,7 +42,7 @@ internal sealed record AgentAttribute(string Name, string Started)
                     Stopped = values.Scalar(mapping.Get("stopped"), "'stopped'")?.Value,
                     Dampen = values.Time(mapping.Get("dampen"), "'dampen'", TimeSpan.Zero, zeroAllowed: true),
                 };
-            mapping.Finish();
+            mapping.Finish(); // Reports any unknown keys.
             attributes = [.. attributes, attribute];
         }
 

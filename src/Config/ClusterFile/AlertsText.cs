@@ -3,7 +3,10 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads and writes the <c>alerts</c> section of a cluster file.</summary>
+/// <summary>
+/// Reads and writes the <c>alerts</c> section of a cluster file. An alert is a program (an alert agent) that is run for
+/// each of its recipients when a selected kind of event occurs.
+/// </summary>
 internal sealed class AlertsText(ValueReader values)
 {
     private static readonly (string, AlertKind)[] Kinds =
@@ -79,7 +82,7 @@ internal sealed class AlertsText(ValueReader values)
         var options = ReadOptions(mapping, AlertOptions.Default);
         var recipients = values.List(mapping.Get("recipients"), "'recipients'")
             .Select(each => ReadRecipient(each, options)).ToList();
-        mapping.Finish();
+        mapping.Finish(); // Reports any unknown keys.
         return id is null || path is null ? null : new(id.Value, path.Value, kinds, attributes, options, recipients);
     }
 
@@ -103,7 +106,8 @@ internal sealed class AlertsText(ValueReader values)
 
     private AlertRecipient ReadRecipient(YamlNode node, AlertOptions inherited)
     {
-        // A recipient is either a plain value, which inherits the alert's options, or a mapping.
+        // A recipient is either a mapping or a plain value. The cast turns a plain value into null, so that it is not
+        // reported as an error. A plain value inherits the alert's timeout and timestamp format.
         if (values.Mapping(node as YamlMapping, "a recipient") is not { } mapping)
             return new(
                 ReadText(node, "a recipient")?.Value ?? "", inherited with { IsEnabled = true, Parameters = [] });

@@ -48,8 +48,8 @@ public static class ClusterFileReader
     {
         if (root is not YamlMapping file || file.Find("name") is not YamlScalar name) return null;
         if (values.Mapping(file.Find("cluster"), "'cluster'") is not { } cluster) return null;
-        return new ClusterReader(values, extraComponents: [])
-            .Read(cluster, name.Value, addressesNeeded: false)?.Configuration;
+        var reader = new ClusterReader(values, extraComponents: []);
+        return reader.Read(cluster, name.Value, addressesNeeded: false)?.Configuration;
     }
 
     private static AccessOptions ReadAccess(ValueReader values, YamlNode? node)
@@ -58,7 +58,7 @@ public static class ClusterFileReader
         var read = values.Scalar(access.Get("read"), "'read'");
         var use = values.Scalar(access.Get("use"), "'use'");
         var administer = values.Scalar(access.Get("administer"), "'administer'");
-        access.Finish();
+        access.Finish(); // Reports any unknown keys.
         return new AccessOptions(read?.Value ?? "", use?.Value ?? "", administer?.Value ?? "");
     }
 
@@ -69,6 +69,7 @@ public static class ClusterFileReader
     internal static (string KeyFile, string FormerKeyFile, AccessOptions Access) ReadLocalKeys(
         ValueReader values, MappingReader file, bool isKeyNeeded)
     {
+        // The format version is only validated, because there is just one.
         values.Number(file.Get("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
         var keyFile = values.Scalar(isKeyNeeded ? file.Require("key-file") : file.Get("key-file"), "'key-file'");
         var previousKeyFile = values.Scalar(file.Get("former-key-file"), "'former-key-file'");

@@ -30,6 +30,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
     /// </summary>
     public ClusterParts? Read(MappingReader cluster, string defaultName, bool addressesNeeded)
     {
+        // For a real node, ClusterFileReader has read these keys. A scenario only has to accept them.
         if (!addressesNeeded) ClusterFileReader.ReadLocalKeys(values, cluster, isKeyNeeded: false);
         var name = ReadName(cluster.Get("name")) ?? defaultName;
         var revision = ReadRevision(cluster.Get("revision"));
@@ -47,7 +48,9 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var (devices, topology) = ReadFencing(cluster, names, properties, quorum, timing);
         var (groups, constraints) = ReadResources(cluster, names, properties);
         var plugins = options.ReadPlugins(cluster.Get("plugins"), out var mayLoadPlugins);
-        var components = cluster.Get("components"); // Requested before Finish, but parsed after it, like the tickets.
+        // Finish reports every key that was not asked for. So get these two now, and parse them further below, because
+        // that needs the configuration.
+        var components = cluster.Get("components");
         var tickets = cluster.Get("tickets");
         var alerts = new AlertsText(values).Read(cluster.Get("alerts"));
         cluster.MarkUnsupported("dlm");
@@ -77,9 +80,9 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var componentsReader = new ComponentsReader(values, configuration, extraComponents, mayLoadPlugins);
         var arbitratedTickets = new TicketsText(values, configuration, addressesNeeded)
             .Read(tickets, cluster.Mapping.ItemsOf("constraints"));
-        configuration = configuration with { Components = componentsReader.Read(components),
-            ArbitratedTickets = arbitratedTickets };
-        var clocks = IndexByNodeNumber(names.Ids, nodes, node => node.Clock, ClockModel.Right);
+        var chosenComponents = componentsReader.Read(components);
+        configuration = configuration with { Components = chosenComponents, ArbitratedTickets = arbitratedTickets };
+        var clocks = IndexByNodeNumber(names.Ids, nodes, node => node.Clock, placeholder: ClockModel.Right);
         return new ClusterParts(
             configuration, [.. devices.Select(device => device.Model)], clocks, componentsReader.Plugins);
     }
@@ -121,6 +124,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         sets.ReadTemplates(cluster.Get("templates"));
         var resources = new ResourcesReader(values, names, properties, sets);
         var groups = resources.Read(cluster.Get("resources"));
+        // Both options lock a resource's placement in the replicated state, which needs quorum.
         var hasLocks = properties.ShutdownLock
             || groups.Any(group => group.MultipleActive == MultipleActivePolicy.StopOnly);
         if (hasLocks && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)

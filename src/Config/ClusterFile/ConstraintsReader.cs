@@ -9,9 +9,9 @@ namespace Ocf.Scenarios;
 /// promoted db</c> or <c>order: promote db then start vip</c>.
 /// </summary>
 /// <remarks>
-/// A <see cref="Subject"/> is a resource with the optional role or action before it, such as <c>promoted db</c>. A name
-/// in a sentence may stand for several subjects: a "set" is a tag or a template, and a globally unique clone has
-/// instances that differ from each other.
+/// A <see cref="Subject"/> is a resource with the optional role or action (its <c>Word</c>) before it, such as
+/// <c>promoted db</c>. One name in a sentence may stand for several subjects. A tag or a template (a "set") stands for
+/// all its resources. A globally unique clone, whose instances differ from each other, stands for all its instances.
 /// </remarks>
 /// <param name="implicitLocations">The location constraints that come from the resources' own definitions.</param>
 internal sealed class ConstraintsReader(
@@ -119,7 +119,8 @@ internal sealed class ConstraintsReader(
         // A positive colocation with every instance of a globally unique clone would pull them all onto one node. With
         // a role, as in "promoted db", one subject represents the whole clone instead, which is allowed.
         var attractsToEachPrimary = score > 0 && primaries.Exists(each => each.RepresentedClone is null);
-        if (attractsToEachPrimary && _subjects.FindUniqueClone(parts[1][^1]) is { } clone)
+        var primaryWords = parts[1];
+        if (attractsToEachPrimary && _subjects.FindUniqueClone(primaryWords[^1]) is { } clone)
             _subjects.ReportInvalid(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
         foreach (var (index, dependent) in dependents.Index())
         {
@@ -132,8 +133,8 @@ internal sealed class ConstraintsReader(
                         text.Place,
                         Codes.Contradiction,
                         $"'{primary.Id}' cannot depend on its own place; name another resource");
-                // Influence lets the dependent affect where the primary runs. A critical resource has it by default, so
-                // an explicit 'true' is not stored for such a resource.
+                // 'influence' lets the dependent affect where the primary runs. It defaults to true if the dependent is
+                // marked as critical. An explicit 'true' is then stored as null, like an omitted key.
                 var isDefaultInfluence = influence == true && groups.IsCritical(dependent.Id);
                 _colocationPlaces.Add(text.Place);
                 _colocations.Add(new ColocationConstraint(
@@ -238,6 +239,7 @@ internal sealed class ConstraintsReader(
         return [.. parts.Select(part => part.ToArray())];
     }
 
+    /// <summary>Whether both sides have the same words, and name a tag or a template.</summary>
     private bool IsSameSet(string[] left, string[] right) => left.SequenceEqual(right) && sets.Contains(left[^1]);
 
     /// <summary>

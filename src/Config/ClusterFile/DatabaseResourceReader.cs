@@ -22,8 +22,8 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
     }
 
     /// <summary>
-    /// Validates a group that contains a database, and returns it banned from the nodes that hold no copy. Any other
-    /// group is returned unchanged.
+    /// Validates a group that contains a database. Returns the group with a score of minus infinity for each node that
+    /// holds no copy, which bans it from those nodes. Any other group is returned unchanged.
     /// </summary>
     public ResourceGroup Read(ResourceGroup group)
     {
@@ -37,6 +37,7 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
             return group;
         }
 
+        // A database must be a clone with one promoted instance, and the default of one instance for each node.
         if (database.CloneOptions is not { PromotedMax: 1 } clone || clone.Max != nodes.Count)
             ReportError("clone", $"database '{database.Id}' has one primary, and one copy on each of its nodes; remove "
                 + $"'clone', and name the nodes in the parameter '{DatabaseSettings.NodesKey}'");
@@ -54,7 +55,8 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
         var copyNodes = nodes.Ids.Where(node => !nodes.IsRemote(node) && settings.AllowsNode(nodes.NameOf(node)));
         // The lookup reports an error for each unknown name.
         foreach (var name in settings.NeverSyncNames) nodes.Find(name, PlaceOf(DatabaseSettings.NeverSyncKey));
-        // In strict mode every commit waits for a synchronous standby, so two copies must be able to be that.
+        // In strict mode every commit waits for a synchronous standby. So at least two copies must be allowed to be
+        // synchronous, because either one may be the primary.
         var isStrict = settings.Mode == ReplicationMode.Strict;
         if (isStrict && copyNodes.Count < 2)
             ReportError("params", $"with one copy, a strict '{database.Id}' would never commit; add a node, or write "

@@ -37,8 +37,9 @@ internal static class DeviceCheck
     }
 
     /// <summary>
-    /// Checks how the device finds each node's plug (outlet): from one fixed plug parameter, from a map of node names
-    /// to plugs, or else by the node's name. Each warning is a sentence that lacks the device's id as its subject.
+    /// Checks how the device finds each node's plug (outlet). A node's plug comes from a host map (node names to
+    /// plugs), from one fixed plug parameter, or else is the node's name. The caller puts the device's id before each
+    /// warning.
     /// </summary>
     private static IEnumerable<string> CheckPlugs(FencingDevice device, string[] nodes)
     {
@@ -65,7 +66,10 @@ internal static class DeviceCheck
             yield return "sends the same 'nodename' for several nodes; remove it, or limit 'targets' to one node";
     }
 
-    /// <summary>Checks that the device can really fence in the levels that use it.</summary>
+    /// <summary>
+    /// Checks that the device can really fence in the levels that use it. A fencing level is a set of devices that must
+    /// all succeed to fence a node.
+    /// </summary>
     private static IEnumerable<string> CheckLevels(
         FencingDevice device, FencingLevel[] levels, ClusterConfiguration cluster)
     {
@@ -80,8 +84,10 @@ internal static class DeviceCheck
         if (levels.Select(WhyUnconfirmed).FirstOrDefault(reason => reason is not null) is { } refusal)
             yield return $"confirms no fencing: {refusal}";
 
-        // Returns why the level could never confirm that its node is fenced, or null if it can. A level is a set of
-        // devices that must all succeed. A heuristic switches nothing, so it needs another device in its level.
+        // Returns why the level could never confirm that its node is fenced, or null if it can. The reasons are:
+        // - the agent refuses to switch the node off;
+        // - the level relies on a watchdog that the node does not arm;
+        // - the device is a heuristic, which only tests a condition, and the rest of the level is not enough.
         string? WhyUnconfirmed(FencingLevel level) =>
             agent.OffStep(level.IsSharedBy(device)).Refusal
             ?? cluster.WhyNoReset(level)

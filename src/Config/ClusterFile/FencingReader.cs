@@ -35,6 +35,7 @@ internal sealed class FencingReader(
     {
         if (!properties.FencingEnabled) return;
         var covered = _devices.Aggregate(NodeSet.Empty, (all, each) => all | each.Device.Targets);
+        // Attach the warning to the 'fencing' key or, if the file has none, to the 'nodes' key.
         var place = cluster.Entries.FirstOrDefault(entry => entry.Key.Value is "fencing")?.Key.Place
             ?? cluster.Entries.FirstOrDefault(entry => entry.Key.Value is "nodes")?.Key.Place;
         var unfenceable = nodes.All.Where(name => nodes.TryFind(name) is { } id && !covered.Contains(id)).ToList();
@@ -46,6 +47,7 @@ internal sealed class FencingReader(
                 + $"if it is lost");
     }
 
+    /// <summary>Reads the keys that tell the simulator how long the device takes, and how often it fails.</summary>
     public static DeviceModel ReadModel(ValueReader values, MappingReader device) =>
         new(values.Span(device.Get("off-takes"), "'off-takes'") ?? DefaultModel.OffTakes)
         {
@@ -59,6 +61,7 @@ internal sealed class FencingReader(
         var agentNode = device.Require("agent");
         var agent = ReadAgent(agentNode);
         var targets = ReadTargets(device.Get("targets"));
+        // 'cuts' is the device's scope: what it cuts off from a node. The default depends on the agent.
         var cutsNode = device.Get("cuts");
         var defaultScope = FencingScopes.Of(agent);
         var scope = values.Word(
@@ -71,14 +74,14 @@ internal sealed class FencingReader(
         var isWatchdogBased = agent is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent;
         if (isWatchdogBased && agentNode is not null)
             CheckWatchdog(agentNode.Place, agent, timeout);
-        // 'delay' gives a fixed wait for each node that fences, and 'target-delay' for each node that is fenced. A wait
-        // is extended by a random time, to at most 'delay-max'.
+        // Both keys map node names to a wait before fencing. 'delay' names the node that does the fencing, and
+        // 'target-delay' the node that is fenced. A wait is extended by a random time, to at most 'delay-max'.
         var delays = ReadDelays(device, "delay");
         var targetDelays = ReadDelays(device, "target-delay");
         var delayMax = values.Time(device.Get("delay-max"), "'delay-max'", TimeSpan.Zero, zeroAllowed: true);
         var reboots = ReadReboots(device.Get("action"), agent, scope);
         device.MarkUnsupported("on-takes");
-        device.Finish();
+        device.Finish(); // Reports any unknown keys.
         var index = _devices.Count;
         // Record whether the file spells out the default 'cuts: power', because that overrules the agent's meta-data.
         var isExplicitPower = cutsNode is not null && scope == FencingScope.Power && scope == defaultScope;
@@ -134,7 +137,7 @@ internal sealed class FencingReader(
             CheckWatchdogWithWitness(place, timeout, witness);
     }
 
-    /// <summary>Warns if the watchdog could reset a node while that is still waiting for the witness's vote.</summary>
+    /// <summary>Warns if the watchdog could reset a node that is still waiting for the witness's vote.</summary>
     private void CheckWatchdogWithWitness(Place place, TimeSpan timeout, WitnessOptions witness)
     {
         var needed = WatchdogTimes.GetMinimumWaitWithWitness(witness, timing);

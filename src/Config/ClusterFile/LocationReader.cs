@@ -63,8 +63,8 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
     }
 
     /// <summary>
-    /// Validates <c>resource-discovery</c>. A node that may start a resource but never probes for it would overlook it
-    /// after a restart.
+    /// Validates <c>resource-discovery</c>, which selects the nodes that probe for a resource. A node that may start a
+    /// resource but never probes for it would overlook the running resource after a restart.
     /// </summary>
     private void CheckDiscovery(List<LocationConstraint> constraints, Place place)
     {
@@ -82,6 +82,7 @@ internal sealed class LocationReader(ValueReader values, GroupIndex groups, Subj
         var rule = first.Rules.SingleOrDefault();
         var namesCloneRole = first.Role is Role.Unpromoted or Role.Promoted;
         if (namesCloneRole) return "'resource-discovery' is about all roles; remove the role";
+        // FixedFacts.Decide is true if the rule tests only the node's name and kind, which never change.
         var mayRuleChangeAtRuntime = rule is not null && !FixedFacts.Decide(rule);
         if (mayRuleChangeAtRuntime)
             return $"a node could cease to probe '{id}' while it runs there; with 'resource-discovery' a rule may ask "

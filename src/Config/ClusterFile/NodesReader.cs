@@ -43,13 +43,14 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         var entries = nodes switch
         {
             YamlSequence list => ReadList(list),
+            // A mapping with a 'count' generates that many nodes.
             // If 'count' is itself a mapping, it is a node that has this name.
             YamlMapping mapping when mapping.Find("count") is { } count and not YamlMapping =>
                 ReadCount(mapping, count),
             YamlMapping mapping => ReadMapping(mapping),
             _ => null,
         };
-        // ReadCount has already reported the invalid count.
+        // For a mapping, null means an invalid count, which ReadCount has already reported.
         if (entries is null && nodes is YamlMapping) return null;
         // If nodes are listed but none was read, each was already rejected with an error of its own.
         var listsNodes = nodes is YamlMapping { Entries.Count: > 0 } or YamlSequence { Items.Count: > 0 };
@@ -96,7 +97,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         }
 
         reader.MarkUnsupported("zones");
-        reader.Finish();
+        reader.Finish(); // Reports any unknown keys.
         if (count == 0) return null;
         return
         [
@@ -121,6 +122,10 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         return entries;
     }
 
+    /// <summary>
+    /// Creates a node with one vote and an exact clock, numbered by its position. The modulo only keeps the number
+    /// valid until <see cref="Read"/> rejects a list that is too long.
+    /// </summary>
     private static NodeEntry CreateDefaultEntry(string name, Place place, int position) =>
         new(name, place, Votes: 1, Port: 0, ClockModel.Right) { Id = new NodeId((byte)(position % NodeSet.Capacity)) };
 

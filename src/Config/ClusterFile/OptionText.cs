@@ -52,6 +52,7 @@ internal static class OptionText
             // Any duration other than the timeout of an action may be zero.
             DurationType duration =>
                 values.Time(node, label, (TimeSpan)fallback, zeroAllowed: duration.TimeoutActions is []),
+            // The first arm accepts a choice in any case. The second is reached only to report the error.
             IChoiceType choice when node is YamlScalar word && FindChoice(choice, word.Value) is { } value => value,
             IChoiceType choice => values.RejectUnsupported(node, label, choice.Unsupported)
                 ? fallback

@@ -6,8 +6,8 @@ namespace Ocf.Scenarios;
 internal sealed class OptionsReader(ValueReader values)
 {
     /// <summary>
-    /// The minimum token. Below it the heartbeat interval, a fifth of the token, is no longer than ordinary scheduling
-    /// delays.
+    /// The minimum token. Heartbeats are sent every fifth of a token, and with a smaller token that interval would be
+    /// no longer than ordinary scheduling delays.
     /// </summary>
     private static readonly TimeSpan MinToken = TimeSpan.FromMilliseconds(100);
 
@@ -30,7 +30,7 @@ internal sealed class OptionsReader(ValueReader values)
         var licenses = values.List(plugins.Get("licenses"), "'licenses'")
             .Select(each => values.Scalar(each, "a licence")?.Value ?? "")
             .ToList();
-        plugins.Finish();
+        plugins.Finish(); // Reports any unknown keys.
         if (folder is null) return null;
         if (!folder.Value.StartsWith('/') || folder.Value.Split('/').Any(part => part is "." or ".."))
             values.Diagnostics.Error(
@@ -180,8 +180,8 @@ internal sealed class OptionsReader(ValueReader values)
         ("minimal", PlacementStrategy.Minimal));
 
     /// <summary>
-    /// Reads the score properties of node health, and reports each that the strategy does not use. The callback gets
-    /// the key and the default of each such property.
+    /// Reads the properties that give a score to each state of node health. Reports an error for a property that is set
+    /// although the strategy ignores it. The lambda is called with the key and the default of each property.
     /// </summary>
     private HealthScores ReadHealthScores(MappingReader properties, NodeHealthStrategy strategy) =>
         HealthScores.Read((key, otherwise) =>

@@ -32,7 +32,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
             Disk = ReadDisk(quorum.Get("disk")),
         };
         quorum.MarkUnsupported("expected-votes", "allow-downscale");
-        quorum.Finish();
+        quorum.Finish(); // Reports any unknown keys.
         if (FindConflict(options) is var (key, reason))
             ReportError(quorum.Get(key) ?? quorum.Mapping, Codes.Contradiction, $"'{key}' {reason}");
         return options;
@@ -41,8 +41,8 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     /// <summary>Returns the first conflict between rules, as the key to report and the rest of the message.</summary>
     private (string Key, string Reason)? FindConflict(QuorumOptions options)
     {
-        // These are the keys by which the messages name the configured witness, and the configured rule. A rule is a
-        // witness, the automatic tie-breaker or last-man-standing. Each text is used only if there is such a thing.
+        // A "rule" (see HasRules) is a witness, the automatic tie-breaker or last-man-standing. The messages below name
+        // the configured witness or rule by its key. A message uses a key only if that setting exists.
         var witnessKey = options.Device is null ? "'disk'" : "'device'";
         var ruleWithoutWitness = options.AutoTieBreaker is null ? "'last-man-standing'" : "'auto-tie-breaker'";
         var ruleKey = options.Witness is not null ? witnessKey : ruleWithoutWitness;
@@ -167,7 +167,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     {
         string[] keywords = isOnlyValue ? [WitnessOptions.Lowest, WitnessOptions.Highest] : [];
         var choices = keywords.Concat(members.Select(each => each.Name));
-        // Accept a name in any spelling that means the same node, by replacing it with the spelling of the choice.
+        // Node names may be spelt in several ways. Replace the name by its spelling in the list of nodes.
         if (node is YamlScalar scalar) node = scalar with { Value = NodeName.AsIn(choices, scalar.Value) };
         return values.Word(node, $"'{key}'", WitnessOptions.Lowest, [.. choices.Select(word => (word, word))]);
     }

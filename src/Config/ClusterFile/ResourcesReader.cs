@@ -7,8 +7,12 @@ namespace Ocf.Scenarios;
 /// <summary>Reads the <c>resources</c> section: single resources (primitives), groups, clones and bundles.</summary>
 /// <remarks>
 /// Every item of the section becomes a <see cref="ResourceGroup"/>. A globally unique clone, whose instances differ
-/// from each other, and a bundle become one group for each instance. Options are collected in a <see cref="Resource"/>
-/// that has no id yet: first the defaults, then the group's <c>meta</c>, and then the member's own.
+/// from each other, becomes one group for each instance. So does a bundle, which is a set of such instances.
+/// <para>
+/// Inherited options are collected in a <see cref="Resource"/> that has no id yet: first the defaults, then the group's
+/// <c>meta</c>, and then the member's own. A <see cref="MappingReader"/> reports each key that was never asked for when
+/// its <c>Finish</c> is called.
+/// </para>
 /// </remarks>
 internal sealed class ResourcesReader(
     ValueReader values, NodeNames nodes, ClusterProperties properties, ResourceSets sets)
@@ -103,7 +107,7 @@ internal sealed class ResourcesReader(
             : UniqueCloneText.ReadBundle(values, bundle, label, group);
         if (unique is null || group.Members.Count == 0) _groups.Add(group);
         else AddInstances(unique, reader.Mapping.Place);
-        // Check the group that was just added, or the last instance, which stands for all.
+        // Check the group that was just added. For a clone or bundle that is the last instance, and all are alike.
         if (!_groups[^1].IsPromotable && group.Members.Any(each => each.OnFail.Monitor == OnFail.Demote))
             values.Diagnostics.Error(
                 reader.Mapping.Place,
@@ -162,8 +166,8 @@ internal sealed class ResourcesReader(
     private Resource FinishMeta(MappingReader? meta, Resource resource)
     {
         resource = ResourceOptions.Meta.Read(values, meta, resource);
-        // Until ReadPrimitive runs, this flag only notes that the file has a threshold. Its real meaning is that a
-        // system service has an explicitly unlimited threshold, which depends on the agent that is not known yet.
+        // RestartsWithoutLimit means that a system service has an explicitly unlimited 'migration-threshold'. The agent
+        // is not known yet, so set the flag for any explicit threshold. ReadPrimitive then corrects it.
         if (meta?.Mapping.Find("migration-threshold") is not null)
             resource = resource with { RestartsWithoutLimit = true };
         meta?.MarkUnsupported("allow-unhealthy-nodes", "container-attribute-target");
@@ -184,7 +188,8 @@ internal sealed class ResourcesReader(
             Process = ProcessText.Read(values, reader.Get("process"), agent),
             Utilization = UtilizationText.Read(values, reader.Get("utilization")),
         };
-        // Now that the agent is known, replace the note that FinishMeta has left in this flag with its real value.
+        // FinishMeta has set this flag for any explicit threshold. Now that the agent is known, keep the flag only for
+        // a system service whose threshold is unlimited.
         if (resource.RestartsWithoutLimit) resource = resource.WithExplicitThreshold();
         return WatchText.Read(values, reader.Get("watch"), resource);
     }

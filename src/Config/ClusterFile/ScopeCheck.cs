@@ -4,8 +4,9 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Checks that each fencing level isolates a node enough for its resources (paper 4.4.3). For example, a node that has
-/// lost only its storage still has the address that another node would take over.
+/// Checks that each fencing level (a set of devices that together fence a node) isolates the node enough for its
+/// resources (paper 4.4.3). For example, a node that is cut off only from its storage still holds the IP address that
+/// another node would take over.
 /// </summary>
 internal static class ScopeCheck
 {
@@ -13,7 +14,8 @@ internal static class ScopeCheck
     {
         if (file.Find("fencing") is { } fencing && FindErrors(cluster).FirstOrDefault() is { } error)
             diagnostics.Error(fencing.Place, Codes.BadCluster, error);
-        // This is only a warning, so that a node still starts with such a file. The DLM will refuse to start.
+        // Fencing that is too weak for the kernel's lock manager (DLM) is only a warning, so that a node still starts
+        // with such a file. The DLM itself will refuse to start.
         if (!diagnostics.HasErrors && KernelDlm.ExplainWeakFencing(cluster) is { } objection)
             diagnostics.Warning((file.Find("fencing") ?? file).Place, Codes.Unsatisfiable, objection);
     }
@@ -22,7 +24,8 @@ internal static class ScopeCheck
     {
         foreach (var device in cluster.Fencing)
         {
-            foreach (var id in device.Resources.Where(id => cluster.FindResource(id) < 0))
+            var unknownIds = device.Resources.Where(id => cluster.FindResource(id) < 0);
+            foreach (var id in unknownIds)
                 yield return $"'resources' of '{device.Id}' names '{id}', which is no resource with an agent."
                     + Suggestion.For(id, [.. cluster.Resources.Select(each => each.Id)]);
         }
@@ -38,8 +41,8 @@ internal static class ScopeCheck
                     + $"run on: each level of 'fencing-topology' needs {DescribeRequiredDevice(resource)}";
         }
 
-        // Returns the indexes of the resources that the device isolates. A device may list thousands of resources, and
-        // Covers would search that list for each, so the list is checked separately with a hash set.
+        // Returns the indexes of the resources that the device isolates. This equals device.Covers, but is faster for
+        // a device that lists thousands of resources: the list is looked up in a hash set, and Covers checks the rest.
         IEnumerable<int> CoveredBy(FencingDevice device)
         {
             var listed = device.Resources.ToHashSet();

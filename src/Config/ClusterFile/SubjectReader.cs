@@ -1,7 +1,9 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Parses the part of a constraint that names a resource, such as <c>vip</c> or <c>promoted db</c>, into subjects.
+/// Parses the part of a constraint that names a resource, such as <c>vip</c> or <c>promoted db</c>. The result is a
+/// list of subjects, each of which is a resource id with an optional role or action. A "globally unique clone" is one
+/// whose instances differ from each other, and have ids of their own such as <c>web-0</c>.
 /// </summary>
 internal sealed class SubjectReader(ValueReader values, GroupIndex groups, ResourceSets sets)
 {
@@ -15,6 +17,7 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
         var ids = sets.Resolve(words.LastOrDefault("")).SelectMany(groups.ExpandInstances).Distinct();
         foreach (var id in ids)
         {
+            // Replace the last word by this id. The id is empty if there are no words, which ReadSubject reports.
             string[] wordsWithId = id == "" ? [] : [.. words[..^1], id];
             if (ReadSubject(text, wordsWithId, allowedWords) is { } subject) subjects.Add(subject);
         }
@@ -33,6 +36,8 @@ internal sealed class SubjectReader(ValueReader values, GroupIndex groups, Resou
         foreach (var subject in Read(text, words, allowedWords))
         {
             var instance = groups.FindContaining(subject.Id).First().Instance;
+            // Only a promoted or unpromoted role of a clone's instance is special. The constraint must then name the
+            // clone and not an instance, and only instance 0 is kept.
             if (!subject.RequiresPromotable || instance is not { Owner.Id: var clone }) related.Add(subject);
             else if (!namedIds.Contains(clone))
                 ReportInvalid(text, $"the cluster chooses which instance is promoted; write '{subject.Word} {clone}'");

@@ -137,7 +137,10 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
             ? first.Fingerprint == second.Fingerprint
             : first.Host == second.Host;
 
-    /// <summary>Checks that a lease that is due for renewal still outlasts two changes of the view.</summary>
+    /// <summary>
+    /// Checks that the time between a lease's renewal and its expiry covers two view changes, each of which can take a
+    /// token plus the consensus time.
+    /// </summary>
     private void CheckTimes(ArbitratedTicket ticket, YamlMapping mapping)
     {
         var minimum = 2 * (cluster.Timing.Token + cluster.Timing.Consensus);
@@ -173,15 +176,16 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
     }
 
     /// <summary>
-    /// Returns the time that a site needs to stop the resources of a ticket, and the resource that takes longest.
+    /// Returns the lowest safe <c>acquire-after</c>, and the resource that takes longest to stop. The time is that
+    /// resource's stop time, plus the grace period for which a restarted node may look for a lease before it stops.
     /// </summary>
     public static (TimeSpan Time, TicketBinding? Slowest) GetMinAcquireAfter(
         ArbitratedTicket ticket, ClusterConfiguration cluster)
     {
         var bindings = TicketBinding.ListAll(cluster with { ArbitratedTickets = [ticket] });
-        // A resource stops only after its dependents, and its stop time includes theirs. So a bound resource that
-        // depends on another bound resource need not be measured. SkipDependents drops only those that come after the
-        // resource on which they depend, so it is run over the list in both directions.
+        // The stop time of a resource includes that of its dependents. So measure only the resources that depend on no
+        // other resource of this ticket. SkipDependents drops a dependent only if it comes later in the list than the
+        // resource that it depends on, so it is run in both directions.
         var filteredForward = SkipDependents(bindings, cluster);
         var chainHeads = SkipDependents(filteredForward.Reverse(), cluster).Reverse();
         var slowest = chainHeads.MaxBy(each => GetMaxStopTime(each, cluster));

@@ -4,7 +4,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Reads and writes the <c>watch</c> section of a resource, which configures failure detection beyond the regular
-/// monitor: further monitors, heartbeats, and a pid file, cgroup or file to observe.
+/// monitor: further monitors, heartbeats, and a pid file, cgroup or file to observe. With <c>reports</c>, clients on
+/// the node may report the resource's health. A heartbeat is such a report.
 /// </summary>
 internal static class WatchText
 {
@@ -24,12 +25,14 @@ internal static class WatchText
         var watch = ResourceOptions.Watch.Read(values, section, WatchOptions.None) with
         {
             Monitors = [.. ReadMonitors(values, section.Get("monitors"), resource.MonitorTimeout)],
+            // The resource counts as failed after 'failures' failed checks out of the last 'out-of'.
             Failures = failures,
             Window = values.Number(
                 section.Get("out-of"), "'out-of'", otherwise: failures, least: failures, WatchOptions.MaxWindow),
         };
+        // The default of 'reports' depends on the heartbeat timeout, so it can be applied only now.
         if (section.Get("reports") is null) watch = watch with { TakesReports = GetDefaults(watch).TakesReports };
-        section.Finish();
+        section.Finish(); // Reports any unknown keys.
         foreach (var (key, error) in FindErrors(watch, resource.Monitor))
             values.Diagnostics.Error(
                 (section.Mapping.Find(key) ?? section.Mapping).Place, Codes.Contradiction, $"'{key}' {error}");
@@ -52,7 +55,7 @@ internal static class WatchText
             .AddOptions(ResourceOptions.Watch, watch, GetDefaults(watch));
     }
 
-    /// <summary>Returns the defaults. Reports are on if heartbeats are expected, as a heartbeat is a report.</summary>
+    /// <summary>Returns the default options. Reports are on by default if there is a heartbeat timeout.</summary>
     private static WatchOptions GetDefaults(WatchOptions watch) =>
         WatchOptions.None with { TakesReports = watch.HeartbeatTimeout > TimeSpan.Zero };
 

@@ -67,7 +67,8 @@ internal static class ZoneCheck
     {
         var conflictsById = FindConstraintConflicts(cluster).ToLookup(each => IdInFile(each.Group), each => each.Fault);
         var entriesById = file.ItemsOf("resources").OfType<YamlMapping>().ToLookup(each => each.TextOf("id"));
-        // The instances of a unique clone share one entry in the file, so only the first one is checked.
+        // The instances of a globally unique clone are separate groups, but share one entry in the file. So only the
+        // first instance is checked.
         foreach (var group in cluster.Groups.Where(each => each is { IsScoped: true, Instance: null or { Number: 0 } }))
         {
             var id = IdInFile(group);
@@ -83,7 +84,7 @@ internal static class ZoneCheck
 
     /// <summary>
     /// Returns the error in a node's zone, or null. A member must be in a zone that has no zones inside it. Otherwise
-    /// that one node, such as one whose <c>zone</c> was forgotten, would weigh as much as a whole zone beside it.
+    /// that single node would have as much weight as a whole inner zone, for example if its <c>zone</c> was forgotten.
     /// </summary>
     private static string? FindZoneError(NodeEntry node, IReadOnlyList<string> zones)
     {
@@ -117,8 +118,8 @@ internal static class ZoneCheck
     }
 
     /// <summary>
-    /// Returns the constraints' conflicts with quorum scopes. Each is an error only if its group has a
-    /// <c>quorum-scope</c>.
+    /// Returns the constraints that would conflict with a group's <c>quorum-scope</c>. The result also covers groups
+    /// without a scope, which the caller ignores.
     /// </summary>
     private static IEnumerable<(ResourceGroup Group, string Fault)> FindConstraintConflicts(
         ClusterConfiguration cluster)

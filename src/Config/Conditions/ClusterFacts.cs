@@ -4,7 +4,9 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Facts that are derived from the basic ones, so that a word means the same in the simulator and on real nodes.
+/// Derives the facts that a condition can test, such as <c>members</c> or <c>running(web)</c>, from the basic
+/// observations in <see cref="IFacts"/>. So each fact means the same in the simulator and on real nodes. Resources are
+/// identified by their indices.
 /// </summary>
 public static class ClusterFacts
 {
@@ -46,7 +48,7 @@ public static class ClusterFacts
     }
 
     /// <summary>Returns whether all these nodes have the same view, which consists of exactly these nodes.</summary>
-    /// <param name="besides">Further nodes that may be in the view.</param>
+    /// <param name="besides">Further nodes that may also be in the view, and are ignored.</param>
     public static bool HaveOneView(this IFacts facts, NodeSet nodes, NodeSet besides = default)
     {
         var members = nodes - facts.RemoteNodes;
@@ -64,7 +66,7 @@ public static class ClusterFacts
         return true;
     }
 
-    /// <summary>The coordinators of the quorate views: one, or none, if all is well.</summary>
+    /// <summary>Returns the coordinators of the quorate views. More than one means a split brain.</summary>
     public static NodeSet Coordinators(this IFacts facts)
     {
         var coordinators = NodeSet.Empty;

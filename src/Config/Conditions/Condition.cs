@@ -4,8 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// A parsed condition that is checked and bound to a cluster. It is evaluated against the facts of a simulated run, of
-/// a run on real nodes, or of a live cluster.
+/// A Boolean expression about a cluster, such as <c>active(vip) == 1</c>, with its names resolved and its types
+/// checked. It is evaluated against the facts of a simulated run, of a run on real nodes, or of a live cluster.
 /// </summary>
 public sealed class Condition
 {
@@ -54,7 +54,7 @@ public sealed class Condition
     /// Returns whether the condition is known to be true. Returns false if <see cref="Judge"/> cannot tell.
     /// </summary>
     /// <param name="facts">What is true now.</param>
-    /// <param name="loopNode">What <c>$node</c> stands for, inside <see cref="Rolling"/>.</param>
+    /// <param name="loopNode">The node that <c>$node</c> stands for inside a <see cref="Rolling"/> step.</param>
     public bool Holds(IFacts facts, NodeId loopNode = default) => Judge(facts, loopNode) == true;
 
     /// <summary>Evaluates the condition. Returns null if the result depends on a fact that is unknown.</summary>
@@ -64,8 +64,8 @@ public sealed class Condition
     public string Explain(IFacts facts, NodeId loopNode = default) => Explain(new Scope(facts, loopNode));
 
     /// <summary>
-    /// Evaluates and explains a condition over <see cref="StatusFacts"/>. Its expression nodes already hold their
-    /// values and read no <c>IFacts</c>, so they get an empty scope.
+    /// Evaluates and explains a condition that was bound to <see cref="StatusFacts"/>. Such a condition gets its values
+    /// from a status snapshot and reads no <c>IFacts</c>, so an empty scope is passed.
     /// </summary>
     internal (bool? Holds, string Explanation) Evaluate() => (_root.Holds(default), Explain(default(Scope)));
 

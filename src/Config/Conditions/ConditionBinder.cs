@@ -4,6 +4,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Resolves the names in a parsed condition against a cluster, checks the types, and builds the tree that is evaluated.
+/// In type names, a trailing "Node" is a node of that tree, and "Nodes" is a set of cluster nodes. So a
+/// <see cref="NodesNode"/> is an expression whose value is a set of cluster nodes.
 /// </summary>
 internal sealed class ConditionBinder
 {
@@ -174,6 +176,7 @@ internal sealed class ConditionBinder
                     syntax,
                     Codes.UnknownStep,
                     $"unknown step {Quote(syntax)} in '{function.Name}'.{FormatHint(name, _names.Steps, "steps")}");
+            // Such a function accepts only the literal word "members", which carries no value.
             case ParameterKind.Members:
                 if (name == "members") return new Argument(indices: []);
                 throw CreateError(

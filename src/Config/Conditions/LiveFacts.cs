@@ -7,8 +7,9 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// The facts that a condition can use on a running cluster, implemented for a testbed. The testbed adds further facts
-/// that need the physical state. <see cref="StatusFacts"/> implements the same facts from the cluster's status.
+/// The facts that a condition can use on a running cluster, such as <c>quorate(alice)</c>. Each has a name, a help text
+/// and an implementation for a testbed (the simulator or the lab). A testbed adds further facts that need the physical
+/// state. <see cref="StatusFacts"/> implements the same facts from the cluster's status.
 /// </summary>
 public static class LiveFacts
 {
@@ -152,6 +153,7 @@ public static class LiveFacts
         Fact.OfNode(
             "awaited",
             "awaited(alice): for how many clients it waits before it leaves, up to ten",
+            // The component that watches a leave has one warning for each client that the node waits for.
             static (facts, node) => facts.StatusOf(node, LeaveWatch.Kind.Role)?.Warnings.Count ?? 0),
     ];
 
@@ -162,8 +164,8 @@ public static class LiveFacts
     ];
 
     /// <summary>
-    /// Reads a gauge. Returns null if the value is too large for a condition's integers, as the revision is after a
-    /// recovery.
+    /// Reads a gauge (a number in a component's status) of a node. Returns null, for unknown, if the value does not fit
+    /// an int. That happens to the revision after a recovery.
     /// </summary>
     private static int? ReadGauge(IFacts facts, NodeId node, Gauge gauge)
     {

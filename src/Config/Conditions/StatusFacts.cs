@@ -7,7 +7,14 @@ using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Implements the facts of <see cref="LiveFacts"/> from one snapshot of a live cluster's status.</summary>
+/// <summary>
+/// Implements the facts of <see cref="LiveFacts"/> from one snapshot of a live cluster's status. A fact is something
+/// that a condition can test: a word such as <c>dc</c>, or a function such as <c>quorate(alice)</c>.
+/// </summary>
+/// <remarks>
+/// The status may lack some nodes, so counts and node sets are "bounded": they have a lower and an upper bound instead
+/// of an exact value. In the lookups below, a trailing "(" selects the function of a name, and not the word.
+/// </remarks>
 internal sealed class StatusFacts(ClusterSnapshot snapshot)
 {
     private readonly ClusterConditions _cluster = new(snapshot);

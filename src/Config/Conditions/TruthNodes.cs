@@ -1,5 +1,8 @@
 namespace Ocf.Scenarios;
 
+// The Boolean nodes of a condition's expression tree. Holds returns null if the value is unknown. Visit passes on the
+// subexpressions whose values an explanation of the condition shows.
+
 internal sealed class ConstantBoolean(bool value) : BooleanNode
 {
     public override bool? Holds(in Scope scope) => value;
@@ -63,8 +66,9 @@ internal sealed class CompareNumbers(Comparison comparison, NumberNode left, Num
 }
 
 /// <summary>
-/// Tests two sets of nodes for equality or inequality. Their bounds may decide this even if the sets are not known
-/// exactly.
+/// Tests two sets of cluster nodes for equality or inequality. A set may be known only by its bounds: the nodes that
+/// are certainly in it, and those that are possibly in it. The sets differ if one certainly has a node that the other
+/// cannot have. They count as equal only if both are known exactly.
 /// </summary>
 internal sealed class CompareNodes(bool isEqualityTest, NodesNode left, NodesNode right) : BinaryNode(left, right)
 {

@@ -7,12 +7,12 @@ namespace Ocf.Scenarios;
 /// <summary>Reads constraints in the syntax of <c>ocf constraint add</c>, for a cluster that has no file.</summary>
 public static class AddedConstraints
 {
-    /// <summary>Returns the cluster with its constraints replaced by these.</summary>
+    /// <summary>Returns the cluster with its constraints replaced by the given ones, each a list of words.</summary>
     public static ReadResult<ClusterConfiguration> Read(ClusterConfiguration cluster, IEnumerable<string[]> sentences)
     {
         var constraints = new MappingBuilder().Mapping;
         string? firstError = null;
-        // After the first error, the remaining constraints are skipped.
+        // Add each constraint to the mapping. Once there is an error, "??=" skips the remaining ones.
         foreach (var words in sentences.SelectMany(ExpandPerNode))
             firstError ??= ConstraintTree.Add(ref constraints, words)?.Text;
 
@@ -21,6 +21,7 @@ public static class AddedConstraints
         return FileReader.Read(yaml, "--constraint", (root, values) =>
         {
             if (firstError is not null) values.Diagnostics.Error(root.Place, Codes.UnknownWord, firstError);
+            // The reader of constraints needs only the names and ids of the nodes. The other fields are placeholders.
             NodeEntry[] nodes =
             [
                 .. cluster.Names.Select(name => new NodeEntry(name, root.Place, Votes: 1, Port: 0, ClockModel.Right)

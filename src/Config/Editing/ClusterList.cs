@@ -62,7 +62,7 @@ public static class ClusterList
         // In the local functions, isParameter is true anywhere below a key whose values may be secrets.
         return ReplaceInMapping(WithoutExtensionKeys(file), isParameter: false);
 
-        // Drop the extension keys: whether an anchored value is a secret shows only where it is used.
+        // Drop the top-level "x-" keys, which only hold YAML anchors. A secret there has no key that would reveal it.
         static YamlMapping WithoutExtensionKeys(YamlMapping root) =>
             root with { Entries = [.. root.Entries.Where(each => !ClusterFileReader.IsExtension(each.Key.Value))] };
 

@@ -1,9 +1,10 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Preserves the temporary modes, such as <c>maintenance-mode</c>, that an operator has set by command. A marker
-/// comment in the cluster file records each such mode, so that applying a file that omits the mode does not end it. A
-/// file that has the marker was derived from the running one, and is applied as it is.
+/// Preserves the temporary modes, such as <c>maintenance-mode</c>, that an operator has set by command. Suppose an
+/// operator switches maintenance mode on, and then applies an older file that does not mention it. That must not end
+/// the mode. So the command also adds a marker comment to the running cluster file, and the mode is carried over to the
+/// new file. A new file that has the marker was derived from the running file, and is applied as it is.
 /// </summary>
 internal static class CommandedModes
 {
@@ -49,7 +50,10 @@ internal static class CommandedModes
         return earlier;
     }
 
-    /// <summary>Adds markers to the file, so that it overrides the modes that commands have set.</summary>
+    /// <summary>
+    /// Copies the running file's markers to a new file. <see cref="PreserveModes"/> then carries no mode over, so the
+    /// new file overrides the modes that commands have set.
+    /// </summary>
     public static string OverrideModes(string running, string file) =>
         FindMarkedModes(running).Aggregate(file, WithMarker);
 

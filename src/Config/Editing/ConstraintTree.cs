@@ -97,6 +97,7 @@ internal static class ConstraintTree
             }
             else if (subjects is [var first, var then] && first.Contains("or") && !deletedIds.Contains(then[^1]))
             {
+                // An order with alternatives, whose second step is not deleted.
                 // "a or b then c" keeps the alternatives that remain. The default action, "start", is dropped.
                 var alternatives = string.Join(' ', first.Where(word => word != "start")).Split(" or ");
                 var remainingAlternatives = string.Join(
@@ -132,6 +133,7 @@ internal static class ConstraintTree
         YamlMapping Rename(YamlMapping constraint)
         {
             var words = FormatName(constraint).Split(' ');
+            // Word 0 is the kind, and is skipped.
             for (var i = 1; i < words.Length && !EndsSubjects(words[i]); i++)
             {
                 // An id is the last word before a keyword or the end. An earlier word is a role or an action.
@@ -150,7 +152,7 @@ internal static class ConstraintTree
     private static bool NamesAny(string[] subject, string[] ids) =>
         ids.Contains(subject[^1]) || (subject.Contains("or") && subject.Any(ids.Contains));
 
-    /// <summary>Returns whether a word is followed by a rule, a node or a ticket, and by no more resources.</summary>
+    /// <summary>Whether the word ends the resources of a sentence, and begins a rule, a node or a ticket.</summary>
     private static bool EndsSubjects(string? word) => word is "if" or "on" or "needs";
 
     /// <summary>
@@ -188,6 +190,7 @@ internal static class ConstraintTree
                 var score = name == node ? "INFINITY" : node[(name.Length + 1)..];
                 var existingKey = (resource.Find(key) as YamlMapping)?.KeyOfNode(name);
                 if (score == "" && existingKey is null) missingNode = name;
+                // An empty score makes Put remove the node's entry.
                 resource = resource.Put(key, existingKey ?? name, score);
             }
 

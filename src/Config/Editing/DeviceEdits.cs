@@ -21,7 +21,8 @@ internal sealed record AddDevice(string Id, string Agent, IReadOnlyList<string> 
 
 /// <summary>Changes settings of a fence device. An empty value resets a setting to its default.</summary>
 /// <param name="Words">
-/// As for <c>pcs stonith</c>: parameters of the agent and <c>pcmk_*</c>. After <c>meta</c> come keys of the device.
+/// NAME=VALUE words as for <c>pcs stonith</c>: parameters of the agent, and Pacemaker's <c>pcmk_*</c> options. After
+/// the word <c>meta</c>, the names are the device's keys in the cluster file.
 /// </param>
 internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : FileEdit
 {
@@ -55,6 +56,7 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
         }
 
         var nodes = DeviceTree.NodesOf(file);
+        // The targets may have to follow a changed host map, which maps node names to plugs.
         device = MappedTargets.AfterUpdate(previous, device, nodes);
         var delayError = delay is null ? null : PutDelay(ref device, delay, nodes);
         if (delayError is not null) return EditFault.Misread(delayError);
@@ -90,9 +92,9 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
     }
 
     /// <summary>
-    /// Stores <c>pcmk_delay_base</c> as <c>target-delay</c>, which names the node whose fencing is delayed, as
-    /// Pacemaker does. Storing it as <c>delay</c>, which names the nodes that wait before they fence, would lose that
-    /// meaning when a node is added or removed. Returns the error, or null on success.
+    /// Stores <c>pcmk_delay_base</c> as <c>target-delay</c>, and removes any <c>delay</c>. Like Pacemaker's option,
+    /// <c>target-delay</c> names the node whose fencing is delayed. <c>delay</c> names the nodes that wait instead, and
+    /// would go out of date when a node is added or removed. Returns the error, or null on success.
     /// </summary>
     private static string? PutDelay(ref YamlMapping device, string value, string[] nodes)
     {
@@ -131,8 +133,8 @@ internal sealed record DeleteDevice(string Id) : FileEdit
     internal override EditFault? Change(ref YamlMapping file)
     {
         if (DeviceTree.Find(file, Id) is not { } device) return DeviceTree.CreateUnknownDeviceFault(file, Id);
-        // Do not just drop it from its level: a level that cuts only one of two power supplies would confirm the
-        // fencing of a node that still runs.
+        // Refuse to delete a device that a fencing level uses, and do not just drop it from the level. If the level
+        // cuts two power supplies, the remaining device would confirm the fencing of a node that still runs.
         if (file.Find("fencing-topology") is YamlMapping levels
             && levels.Entries.Any(each => MentionsDevice(each.Value)))
             return EditFault.Misread($"'fencing-topology' uses '{Id}'; change both with 'ocf config apply'");

@@ -6,9 +6,9 @@ namespace Ocf.Scenarios;
 /// changed parts are written anew. If the layout does not allow that, the whole file is rewritten.
 /// </summary>
 /// <remarks>
-/// A "part" is an entry of a mapping or an item of a list. An edited part keeps the <see cref="Place"/> of the
-/// original, whereas a new part has none, which is how the two trees are matched. Both trees are first "folded", that
-/// is, their anchors and aliases are restored, so that they mirror the text.
+/// A "part" is an entry of a mapping or an item of a list. An edited part keeps the <see cref="Place"/> (line and
+/// column) of the original, whereas a new part has none. That is how the two trees are matched. Parsing has expanded
+/// all YAML aliases, so both trees are first "folded": their anchors and aliases are restored to mirror the text.
 /// </remarks>
 internal sealed class FormatPreservingWriter
 {
@@ -23,6 +23,7 @@ internal sealed class FormatPreservingWriter
     {
         var writer = new FormatPreservingWriter(text);
         var folded = AliasFolding.Fold(file);
+        // Editing line by line needs each top-level key on its own line, and not a file in braces (flow style).
         if (file.IsFlow || !IsInOrder(PartsOf(folded), start: 0)) return YamlWriter.Write(changed);
         writer.WriteParts(folded, AliasFolding.Fold(changed), start: 0, writer._originalLines.Length);
         var written = string.Join('\n', writer._outputLines);
@@ -73,8 +74,8 @@ internal sealed class FormatPreservingWriter
     }
 
     /// <summary>
-    /// Removes and returns the dash before the first key of a list item. The two share a line, and the dash must stay
-    /// even if that key is deleted.
+    /// If the key is the first of a list item, as in <c>- id: vip</c>, blanks out the dash in the original line and
+    /// returns the text before the key. Otherwise returns "". The dash must survive even if that key is deleted.
     /// </summary>
     private string RemoveDash(Place key)
     {
@@ -96,6 +97,7 @@ internal sealed class FormatPreservingWriter
 
         var before = old.Value;
         var after = part.Value;
+        // If both values have an anchor, compare what is inside the anchors.
         if (before is YamlAnchored oldAnchored && after is YamlAnchored newAnchored)
         {
             before = oldAnchored.Value;

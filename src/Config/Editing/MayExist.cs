@@ -4,8 +4,9 @@ using Ocf.Configuration;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Makes a creating edit idempotent: it changes nothing if the object already exists with the same settings. Settings
-/// are compared after parsing, so their order, their units and explicit defaults make no difference.
+/// Wraps an edit that creates something, such as a resource or a device, and makes it idempotent: it changes nothing
+/// if the object already exists with the same settings. Settings are compared after parsing, so their order, their
+/// units and explicit defaults make no difference.
 /// </summary>
 internal sealed record MayExist(FileEdit Creation) : FileEdit
 {
@@ -13,8 +14,8 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
 
     internal override EditFault? Change(ref YamlMapping file)
     {
-        // An earlier release created resources with the default timeouts, and not with those that the agent advises.
-        // Such a resource counts as the same too.
+        // A new resource gets the timeouts that its agent advises, but an earlier release used the default timeouts.
+        // So first compare an existing resource with the variant of the edit that ignores the advice.
         if (Creation is IResourceCreation { CreatedId: { } id, WithoutAdvice: { } creationWithoutAdvice }
             && ResourceTree.Find(file, id) is not null)
         {
@@ -27,6 +28,7 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
 
         // The object exists. Compare the file's settings with those that it would have if the object were created anew.
         if (ReadSettings(Recreate(file)) is not { } differing) return fault;
+        // Keep only the settings that are in exactly one of the two files.
         differing.SymmetricExceptWith(ReadSettings(file) ?? []);
         var paths = string.Join(", ", differing.Select(each => each.Path).Distinct().Order(StringComparer.Ordinal));
         return paths == "" ? null : fault with { Text = $"{fault.Text}. It differs in {paths}" };
@@ -51,6 +53,7 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
         IResourceCreation { CreatedId: { } id } => Recreate(file, id),
         AddDevice => Recreate(file, DeviceTree.Key, device => device.TextOf("id")),
         AddConstraint or PcsConstraint => Recreate(file, "constraints", ConstraintTree.FormatName),
+        // The empty value removes the existing witness.
         AddWitness witness => TryApplyCreation(file.Put("quorum", witness.Key, "")),
         _ => null,
     };
@@ -75,6 +78,7 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
         var withoutResource = ResourceTree.Replace(file, id, _ => null) ?? file;
         if (TryApplyCreation(withoutResource) is not { } scratchFile) return null;
         if (ResourceTree.Find(scratchFile, id) is not { } created) return null;
+        // A resource that would be created in another group is not the same resource.
         if (ResourceTree.GroupOf(scratchFile, id) != ResourceTree.GroupOf(file, id)) return null;
         return ResourceTree.Replace(
             file, id, old => created.Put("prefer", old.Find("prefer")).Put("avoid", old.Find("avoid")));

@@ -51,6 +51,7 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
     private EditFault? Remove(ref YamlMapping file, string[] words)
     {
         if (words.Length == 0) return EditFault.Misread("name the resources of the constraint");
+        // First try the words as the constraint's full text. If that fails, look for a constraint that contains them.
         if (ConstraintTree.Remove(ref file, [Kind, .. words]) is not { } fault) return null;
         var matching = ConstraintTree.Describe(file).Where(Matches).ToList();
         return matching switch

@@ -65,7 +65,7 @@ internal sealed record RemoveWitness(string Key) : FileEdit
     {
         if ((file.Find("quorum") as YamlMapping)?.Find(Key) is null)
             return new EditFault(EditFaultKind.Unknown, $"there is no quorum {Key}; see 'ocf quorum'");
-        file = file.Put("quorum", Key, "");
+        file = file.Put("quorum", Key, ""); // The empty value removes the key.
         // Fencing is on unless the file turns it off.
         var hasFencing = (file.Find("properties") as YamlMapping)?.FlagOf("fencing-enabled") != false;
         if (TwoNodeOption.IsApplicable(file) && hasFencing) file = file.Put("quorum", "two-node", "true");
@@ -78,7 +78,8 @@ internal static class TwoNodeOption
 {
     /// <summary>
     /// Returns whether the cluster has exactly two members, each with one vote and no zone, and has neither another way
-    /// to keep a quorum nor a watchdog device.
+    /// to keep a quorum nor a watchdog device. A watchdog cannot fence in a two-node cluster, because each node would
+    /// have quorum alone.
     /// </summary>
     public static bool IsApplicable(YamlMapping file)
     {

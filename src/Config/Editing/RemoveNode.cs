@@ -77,9 +77,9 @@ internal sealed record RemoveNode(string Name) : FileEdit
     }
 
     /// <summary>
-    /// Removes a device's <c>delay</c> if it only gave the removed node a head start in a fence race: that node had no
-    /// delay, and all remaining nodes have the same one. Such a delay would no longer favour any node, but would still
-    /// override the default head start in a pair.
+    /// Removes a device's <c>delay</c> if its only purpose was to let the removed node win when two nodes try to fence
+    /// each other. That is the case if the removed node had no delay, and all remaining nodes have the same one. Such a
+    /// delay would favour no node any more, but would still override the default delay of a two-node cluster.
     /// </summary>
     private YamlMapping WithoutHeadStart(YamlMapping device, string[] remainingNodes)
     {
@@ -92,8 +92,8 @@ internal sealed record RemoveNode(string Name) : FileEdit
     }
 
     /// <summary>
-    /// Removes the node from the host map, because its plug may feed another machine by the time a node of this name is
-    /// added again.
+    /// Removes the node from the device's host map, which maps node names to power outlets (plugs). The plug may feed
+    /// another machine by the time a node of this name is added again.
     /// </summary>
     private YamlMapping WithoutPlug(YamlMapping device)
     {

@@ -48,7 +48,7 @@ public sealed record UpdateResource(string Id, IReadOnlyList<string> Words) : Fi
         });
         if (changed is null) return ResourceTree.CreateUnknownResourceFault(file, Id);
         file = changed;
-        // The result is null, which means success, if there is no error.
+        // Misread turns a message into a syntax fault, and null into null, which means success.
         return EditFault.Misread(error);
     }
 }
@@ -103,9 +103,9 @@ internal sealed record RenameResource(string Id, string NewId) : FileEdit
         if (ids.Contains(NewId)) return new EditFault(EditFaultKind.Exists, $"there is a resource '{NewId}' already");
         if (Names.CheckReferable(NewId, "resource's id") is { } error) return EditFault.Misread(error);
 
-        // The instances of a globally unique clone or a bundle are named after it, as in web-0, and so are a bundle's
-        // addresses, as in web-ip-0. References to them change too, unless another resource has that id. The empty
-        // suffix stands for the resource itself.
+        // The instances of a globally unique clone or a bundle are named after it, as in web-0. So are a bundle's
+        // addresses, as in web-ip-0. Rename references to these ids too, except to an id that belongs to another
+        // resource. The empty suffix stands for the resource itself.
         var instanceSuffixes = Enumerable.Range(0, UniqueClone.MostInstances)
             .SelectMany(number => new[] { $"-{number}", $"-ip-{number}" })
             .Where(suffix => !ids.Contains(Id + suffix));

@@ -66,8 +66,9 @@ internal sealed record ReplaceResource(string Id, string OriginalText, string Ed
     }
 
     /// <summary>
-    /// Merges the edited tree into the old one, which is null if the node is new. Unchanged nodes keep their position
-    /// in the cluster file, and so their comments. Changed ones lose their position, which is one in the edited text.
+    /// Merges the edited tree into the old one, which is null if the node is new. An unchanged node keeps its position
+    /// in the cluster file, and so its comments. A changed node gets no position, because the position that it has
+    /// refers to the edited text and not to the cluster file.
     /// </summary>
     private static YamlNode Merge(YamlNode? old, YamlNode edited) => edited switch
     {

@@ -80,6 +80,7 @@ internal sealed class ResourceWords(YamlMapping resource)
             return null;
         }
 
+        // The section is 'op' or 'group'. A setting is valid only after an action, as in "op monitor interval=10s".
         if (_section == "group" || _action == "")
             return $"'{name}={value}' stands behind '{_section}', which wants a name";
         if (name == "on-fail")
@@ -90,6 +91,7 @@ internal sealed class ResourceWords(YamlMapping resource)
 
         // Accept the zero interval that pcs writes for actions that do not recur.
         if (name == "interval" && _action != "monitor" && value.TrimEnd('s') == "0") return null;
+        // Find the resource's key in the cluster file for this setting; null if the setting is not supported.
         var key = (_action, name) switch
         {
             ("monitor", "interval") => "monitor",

@@ -94,6 +94,7 @@ internal sealed class ClusterWriter(
         var hasPort = node.Address != "" && node.Port != NodeConfiguration.DefaultPort;
         return new MappingBuilder()
             .AddFlag("remote", node.IsRemote)
+            // A remote node has no vote, and any other node has one by default.
             .AddUnless(node.Votes == 1 || node.IsRemote, "votes", $"{node.Votes}")
             .AddUnless(node.Zone == "", "zone", node.Zone)
             // One address is written as a scalar, and several as a list.
@@ -207,6 +208,8 @@ internal sealed class ClusterWriter(
 
     private YamlMapping WriteGroup(ResourceGroup group)
     {
+        // A globally unique clone or a bundle is stored as one group per instance. Write the group that the instances
+        // were made from (Pattern), and add the 'clone' or 'bundle' key.
         if (group.Instance is { Owner: var uniqueClone })
         {
             var (key, value) = UniqueCloneText.Write(uniqueClone);
@@ -252,7 +255,7 @@ internal sealed class ClusterWriter(
     private static void AddPrimitive(MappingBuilder builder, Resource resource, MappingBuilder meta)
     {
         var defaults = ResourceOptions.GetDefaultsForAgent(resource.Agent);
-        // The model stores an unlimited threshold like an absent one, so only this flag shows that it was explicit.
+        // An unlimited threshold is stored like an absent one. Only this flag shows that the file set it.
         if (resource.RestartsWithoutLimit) meta.Add("migration-threshold", "INFINITY");
         meta.AddOptions(ResourceOptions.Meta, resource, defaults);
         builder.Add("agent", resource.Agent)

@@ -56,6 +56,7 @@ internal sealed class AliasFolding
         if (MergeKey.EntriesOf(sources) is not { } inheritedEntries) return null;
         var inheritedValues = inheritedEntries.ToDictionary(each => each.Key.Value, each => each.Value);
         var candidates = mapping.Entries.Append(mergeKeyEntry with { Value = sources });
+        // Leave out the entries that the merge key will supply again.
         var entriesToWrite = SortInTextOrder(candidates.Where(each => !IsStillInherited(each))).ToList();
 
         // Check that reading these entries back gives the same keys in the same order.

@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// In every method, a null node stands for a key that the file omits, and gives the default without an error.
-/// <c>where</c> is how error messages name the value, such as <c>'timeout'</c>.
+/// <c>label</c> is how error messages name the value, such as <c>'timeout'</c>.
 /// </remarks>
 internal sealed class ValueReader(SourceText source, Diagnostics diagnostics)
 {

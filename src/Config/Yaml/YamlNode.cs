@@ -33,7 +33,7 @@ internal abstract record YamlNode(Place Place)
     };
 }
 
-/// <summary>A single value. <paramref name="IsPlain"/> is true if it is written bare, as without quotes.</summary>
+/// <summary>A single value. <paramref name="IsPlain"/> is true if it is written without quotes.</summary>
 internal sealed record YamlScalar(Place Place, string Value, bool IsPlain) : YamlNode(Place)
 {
     /// <summary>Whether YAML reads this as null: it is unquoted, and empty or one of the spellings of null.</summary>

@@ -203,8 +203,8 @@ internal sealed class YamlTree
     }
 
     /// <summary>
-    /// Looks for a tab in the indentation of the line with the parser's error, or of the next line with text. The
-    /// parser reports a tab at the end of the text that precedes it.
+    /// Looks for a tab in the indentation of the line with the parser's error, or of the next line with text. The next
+    /// line is searched too, because the parser places the error for a tab at the end of the preceding text.
     /// </summary>
     private static Place? FindTab(int errorLine, SourceText source)
     {

@@ -85,6 +85,7 @@ internal sealed class YamlWriter
         }
 
         if (value is not YamlMapping { Entries.Count: > 0 } mapping) return false;
+        // A step with the key 'each' repeats a nested list of steps.
         var containsSteps = mapping.Find("each") is not null;
         return ExceedsWidth(flow, indent, key) || depth < BlockDepth || containsSteps;
     }

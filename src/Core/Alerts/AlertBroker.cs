@@ -4,8 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Alerts;
 
 /// <summary>
-/// Hands the configured alerts to one monitor on this node (paper 4.6), and warns while they are not delivered. The
-/// node runs no alert agent itself, so none can delay it. Nothing here needs quorum.
+/// Hands the configured alerts to the monitor, and warns while they are not delivered (paper 4.6). The monitor is a
+/// separate process on this machine (the service <c>ocf-monitor</c>), which connects as a client and runs the alert
+/// agents. The node runs no alert agent itself, so none can delay it. Nothing here needs quorum.
 /// </summary>
 /// <remarks>
 /// This folder holds the node's side of alerts. <c>AlertBroker</c> assigns them to a monitor, <c>AlertTarget</c>
@@ -56,6 +57,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IFindingS
 
     private static TimeSpan ReportTimeout { get; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>The warnings for the status: that no alerts can be delivered, or which deliveries failed.</summary>
     public IEnumerable<Finding> Findings
     {
         get
@@ -115,6 +117,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IFindingS
 
     private void OnDeliveryOffer(DeliverAlerts offer, Instant now, Effects effects)
     {
+        // A client is restricted unless it is an administrator or the monitor's user.
         if (offer.IsRestricted)
         {
             Refuse(offer.Call, $"only the user {MonitorUser} and administrators may read the alerts", effects);
@@ -159,6 +162,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IFindingS
 
         _lastTestNumber++;
         _pendingTests[_lastTestNumber] = test.Call;
+        // The monitor is connected, because otherwise the test was refused above.
         effects.Answer(_monitorCall.GetValueOrDefault(), new AlertTestOrdered(_lastTestNumber, test.Id), isLast: false);
     }
 

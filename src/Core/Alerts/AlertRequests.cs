@@ -4,8 +4,9 @@ using Ocf.Kernel;
 namespace Ocf.Alerts;
 
 /// <summary>
-/// A monitor offers to deliver the alerts of this node for as long as the call is open. Only administrators and the
-/// user <c>ocf-monitor</c> may send this request, and the node accepts one monitor at a time.
+/// A monitor (the process that runs alert agents, <c>ocf-monitor</c>) offers to deliver the alerts of this node for as
+/// long as this request stays open. Only administrators and the user <c>ocf-monitor</c> may send the request, and the
+/// node accepts one monitor at a time.
 /// </summary>
 [Wire(46, 0), Since(FeatureLevel.Alerts)]
 internal sealed partial record DeliverAlerts : ClientRequest

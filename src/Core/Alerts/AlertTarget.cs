@@ -8,7 +8,7 @@ namespace Ocf.Alerts;
 
 /// <summary>
 /// One recipient of one alert, including the settings that it inherits from the alert. <see cref="AlertBroker"/> sends
-/// these to the monitor, which runs the alert agent for each.
+/// these to the monitor process (<c>ocf-monitor</c>), which runs the alert agent for each.
 /// </summary>
 /// <param name="Number">The recipient's position in the alert, from 1. Zero for an alert without recipients.</param>
 /// <param name="Parameters">Each as <c>NAME=VALUE</c> or <c>NAME@file=PATH</c>.</param>
@@ -54,6 +54,7 @@ internal sealed partial record AlertTarget(
         alert.Id, number, alert.Path, recipient, alert.Kinds, alert.Attributes, options.Timeout,
         options.TimestampFormat,
         [
+            // DistinctBy keeps the first of each name. ForAgent strips "@file", so both forms count as the same name.
             .. options.Parameters.Concat(alert.Options.Parameters).DistinctBy(each => ParameterName.ForAgent(each.Key))
                 .Select(each => $"{each.Key}={each.Value}"),
         ]);

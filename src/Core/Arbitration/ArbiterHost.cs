@@ -11,7 +11,7 @@ internal interface IArbiterPorts
     /// <summary>A monotonic clock.</summary>
     Instant Now { get; }
 
-    /// <summary>A random number other than zero.</summary>
+    /// <summary>Returns a random number other than zero, to serve as an identity of the arbiter.</summary>
     ulong NewIdentity();
 
     /// <summary>Sends the answer to a request. Called once for each request, unless the arbiter stops first.</summary>
@@ -70,7 +70,9 @@ internal sealed class ArbiterHost
 
     public IEnumerable<TicketRecord> GetTickets(string site) => _tickets.GetRecordsAt(_ports.Now, site);
 
-    /// <summary>Returns the tickets that the site holds and that a copy of the site is also requesting.</summary>
+    /// <summary>
+    /// Returns the tickets that the site holds, and that a clone of the site (under the same name) is also requesting.
+    /// </summary>
     public IEnumerable<string> GetContestedTickets(string site) => _tickets.GetContestedTicketsAt(_ports.Now, site);
 
     public void OnRequest(ArbiterCaller caller, Message request, object call)

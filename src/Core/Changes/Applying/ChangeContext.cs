@@ -50,7 +50,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     /// <summary>Zero for a cluster that was never recovered or restored.</summary>
     public ulong GenerationNumber => Generation?.Number ?? 0;
 
-    /// <summary>The last report on nodes that have an unrelated history of this cluster.</summary>
+    /// <summary>The last report on "rivals": nodes that have an unrelated history of this cluster.</summary>
     public RivalsChanged Rivals { get; private set; } = RivalsChanged.None;
 
     public bool IsQuorate { get; private set; }
@@ -88,8 +88,8 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
         IsQuorate ? PairRules.FindUnfencedPeer(Configuration, PresentNodes, KnownOff) : NodeSet.Empty;
 
     /// <summary>
-    /// The nodes that were known off in some view and have been absent from every view since, all of which had quorum.
-    /// Unlike <see cref="KnownOff"/>, it keeps a node that fencing no longer reports as off, until that node rejoins.
+    /// The nodes that were known off in some view and have not returned since. Unlike <see cref="KnownOff"/>, it keeps
+    /// a node that fencing no longer reports as off. It is cleared when this node loses quorum.
     /// </summary>
     public NodeSet AbsentSinceOff { get; private set; }
 
@@ -151,15 +151,17 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     /// since 1970. A recovery or restore continues above that epoch.
     /// </summary>
     /// <remarks>
-    /// The current view's epoch is not enough, because the lost nodes may have been recovered once already, unknown to
-    /// the survivors. The estimate grows with the age of the history, so the later recovery gets the higher epochs, and
-    /// with them the higher fencing tokens. The ordering of histories does not depend on the estimate.
+    /// The current view's epoch is not enough. Suppose the lost nodes were recovered once already, unknown to the
+    /// survivors, and have gone on to higher epochs. The estimate grows with the age of the history, so the later
+    /// recovery still gets the higher epochs, and with them the higher fencing tokens. The ordering of histories does
+    /// not depend on the estimate.
     /// </remarks>
     public ulong EstimateEpochAt(long date)
     {
         var epoch = View?.Id.Epoch ?? 0;
         if (Cluster is null || epoch >= EpochGaps.MaxEpoch) return epoch;
-        // Count the age from the start of the current generation if that is later than the founding and has a date.
+        // Count the age from the start of the current generation, if that is later than the founding and has a date.
+        // Otherwise count it from the founding of the cluster (Cluster.Epoch and Cluster.Date).
         var generationFirstEpoch = EpochGaps.FirstEpochOf(Generation);
         var epochByAge = generationFirstEpoch > Cluster.Epoch && Generation is { Date: not 0 }
             ? generationFirstEpoch + EpochGaps.MaxViewsWithin(date - Generation.Date)

@@ -8,7 +8,10 @@ internal sealed record RevisionProgress(string Text, bool IsError = false) : Eve
 /// <summary>The timer for the wait with the given id. It is ignored if that wait has already ended.</summary>
 internal sealed record ChangeTimer(long Id) : Alarm;
 
-/// <summary>Asks which incarnations of removed nodes are known to have ended.</summary>
+/// <summary>
+/// Asks a peer which incarnations of these nodes, which a revision removes from the configuration, are known to have
+/// ended. The peer answers with each <see cref="RemovalProof"/> that it can give.
+/// </summary>
 [Wire(40, 8), Since(3)]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed partial record RemovalProofWanted(NodeSet Nodes) : Message;

@@ -12,7 +12,9 @@ namespace Ocf.Changes;
 /// </param>
 /// <param name="Expected">The revision that the file was made from, or null to replace any revision.</param>
 /// <param name="Timeout">The time within which the request is answered, at most an hour.</param>
-/// <param name="IsForced">Overrides the objections that can be forced, but never the expected revision.</param>
+/// <param name="IsForced">
+/// Overrides each <see cref="Objection"/> that can be forced, but never a mismatch with the expected revision.
+/// </param>
 /// <param name="IsDryRun">The change is only validated.</param>
 /// <param name="SkipsAgents">No agent is asked whether the parameters are valid.</param>
 /// <param name="By">
@@ -42,7 +44,7 @@ public sealed partial record ChangeConfiguration(
     internal StateAuthor? Author { get; init; }
 
     /// <summary>
-    /// Whether this change is a step of a <see cref="Procedure"/>, in which forcing overrides fewer objections.
+    /// Whether this change is one step of a longer <see cref="Procedure"/>. Forcing then overrides fewer objections.
     /// </summary>
     internal bool IsProcedureStep { get; init; }
 
