@@ -40,13 +40,13 @@ internal sealed class Keeper : IDisposable
     /// <summary>The replication login that was last written to the password file; null before the first.</summary>
     private ReplicationLogin? _login;
 
-    /// <summary>The fault of the last call of <see cref="LogFaultIfChanged"/>; empty for none.</summary>
+    /// <summary>The last text passed to <see cref="LogFaultIfChanged"/>; empty if the copy had no problem.</summary>
     private string _loggedFault = "";
 
     /// <summary>Whether the cluster has this copy's report and its server has finished starting.</summary>
     private bool _isSettled;
 
-    /// <summary>The number of reload actions that this round takes into account.</summary>
+    /// <summary>How many reload actions had arrived when this round began.</summary>
     private int _reloads;
 
     private Keeper(CopyContext context, NodeId self, ServerPaths paths, Cluster cluster)
@@ -129,8 +129,8 @@ internal sealed class Keeper : IDisposable
     /// <returns>How long to wait before the next round, unless woken earlier.</returns>
     private TimeSpan RunRound()
     {
-        // Exit if the home folder is gone: no action could reach this keeper, and the next start would run a second
-        // one.
+        // Exit if the home folder, which is the working directory, was removed or replaced. No action could reach this
+        // keeper's socket any more, and the next start would run a second keeper.
         if (Libc.IdentityOf(".") != Libc.IdentityOf(_paths.Home)) throw new ServerEnded($"{_paths.Home} was removed");
         SaveLoginIfChanged();
 
@@ -145,10 +145,10 @@ internal sealed class Keeper : IDisposable
         var context = _goal.Context;
         // The attempt is the id of the promotion that the agent has requested, or zero if it has requested none.
         var (attempt, attemptAge) = _goal.BeginRound(local.Server, _isSettled);
+        var copyNodes = context.NodesWhere(_ => true);
+        var memberNodes = context.NodesWhere(name => members.Any(each => each.Name == name));
         var input = new CopyInput(
-            context.Settings, _self, context.NodesWhere(_ => true),
-            context.NodesWhere(name => members.Any(each => each.Name == name)), state, local, details, attempt,
-            attemptAge)
+            context.Settings, _self, copyNodes, memberNodes, state, local, details, attempt, attemptAge)
         {
             NeverSyncNodes = context.NodesWhere(context.Settings.IsNeverSync),
             PromotionTimeout = _goal.PromotionTimeout,
@@ -158,7 +158,7 @@ internal sealed class Keeper : IDisposable
         var step = CopyRules.Decide(_electionStallDetector.Observe(input));
         // A waiting reload action ends once the cluster has a report that was made after it.
         if (isPublished) _goal.PublishedReloads = _reloads;
-        // Log only after reporting, because the log may be on the disk that hangs.
+        // The log may be on a disk that hangs. So write to it only once the cluster has the report, or cannot be reached.
         if (isPublished || state is null) LogFaultIfChanged(local.Fault);
         // A server that has nothing to replay either accepts sessions within moments, or does so only once it streams
         // or is promoted. So after the grace period it no longer counts as starting.
@@ -196,7 +196,8 @@ internal sealed class Keeper : IDisposable
     private TimeSpan PollDelay(bool isUrgent)
     {
         const int minMilliseconds = 5;
-        var milliseconds = _sinceStep.ElapsedMilliseconds / (isUrgent ? 20 : 4);
+        var divisor = isUrgent ? 20 : 4;
+        var milliseconds = _sinceStep.ElapsedMilliseconds / divisor;
         return TimeSpan.FromMilliseconds(Math.Clamp(milliseconds, minMilliseconds, MaxPollDelay.TotalMilliseconds));
     }
 
@@ -207,8 +208,9 @@ internal sealed class Keeper : IDisposable
         _copy.Procedures.SyncWithRecord(record);
         // Archiving is suspended while the archive may belong to another database, provided that this can be checked.
         _server.HoldsArchiving = record.HoldsArchiving && ArchiveOwnership.CanCheck(_goal.Context.Options);
-        // Logical slots that survive a failover must hold their consumers back until the possible successors have the
-        // WAL. The serving primary knows whether there are such slots; without its answer, any copy's report counts.
+        // With logical replication slots that survive a failover, the primary must not send a consumer any WAL that its
+        // possible successors lack. The primary's report says whether there are such slots. If it does not say, any
+        // copy's report counts.
         var hasFailoverSlots = state.ServingPrimary?.Copy.Facts?.HasFailoverSlots
             ?? state.Reports.Any(each => each.Copy.Facts is { HasFailoverSlots: true });
         _server.Successors = hasFailoverSlots ? FindSuccessors(record) : null;
@@ -217,7 +219,7 @@ internal sealed class Keeper : IDisposable
     /// <summary>Returns the standbys that could take over from this node; none unless it is the primary.</summary>
     private NodeSet FindSuccessors(DatabaseRecord record)
     {
-        // These are the synchronous standbys, and the asynchronous ones that are within max_lag.
+        // Awaited are the synchronous standbys, and Near the asynchronous ones that are within max_lag.
         var standbys = record.Rule.Awaited.Concat(record.Near);
         var candidates = standbys.Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Node);
         var isPrimary = record.Primary?.Node == _self;

@@ -12,8 +12,9 @@ namespace Ocf.PostgreSql;
 /// the goal that they set for the keeper. Each action blocks on its own thread until the keeper has reached that goal.
 /// </summary>
 /// <remarks>
-/// The goal is to be the primary while there is a promotion "attempt", and a standby otherwise. A promote action begins
-/// an attempt. The keeper reads it in <see cref="BeginRound"/>, and either makes its server the primary or calls
+/// The keeper works in rounds: in each it observes its server and takes one step towards the goal. The goal is to be the
+/// primary while there is a promotion "attempt", and a standby otherwise. A promote action begins an attempt. The
+/// keeper reads the attempt in <see cref="BeginRound"/>, and either makes its server the primary or calls
 /// <see cref="Decline"/>. A successful attempt lasts until the next demote action. <see cref="BeginRound"/> also wakes
 /// the blocked actions, which then test what the keeper saw in that round.
 /// </remarks>
@@ -46,7 +47,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
     /// <summary>What the keeper saw at the beginning of its last round.</summary>
     private (ulong Attempt, ServerState Server, bool IsSettled) _lastRound;
 
-    /// <summary>The context that the last action sent.</summary>
+    /// <summary>The resource's parameters and environment, as sent by the last action that had valid ones.</summary>
     public CopyContext Context { get; private set; } = initialContext;
 
     /// <summary>The timeout of the last promotion.</summary>
@@ -75,7 +76,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
     /// Records what the keeper has observed in this round, and wakes the waiting actions. Returns the current promotion
     /// attempt (zero if none) and its age.
     /// </summary>
-    /// <param name="isSettled">The cluster knows this copy, and it is not about to start.</param>
+    /// <param name="isSettled">The cluster has this copy's report, and the server has finished starting.</param>
     public (ulong Attempt, TimeSpan Age) BeginRound(ServerState server, bool isSettled)
     {
         lock (_gate)
@@ -158,7 +159,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
 
     /// <summary>
     /// Starts a promotion attempt and waits for its outcome. The attempt is abandoned if the calling action is killed,
-    /// because the manager then no longer expects it.
+    /// because the cluster manager then no longer expects a promotion.
     /// </summary>
     private bool TryPromote(Socket caller)
     {
@@ -170,8 +171,8 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
         var ownAttempt = _attempt;
         WaitUntil(() => _attempt != ownAttempt || HasWon() || HasCallerGone());
         if (!HasWon()) Decline(ownAttempt);
-        // After a failed attempt, wait until the keeper has seen the failure and runs no primary. This does not wait if
-        // an attempt stands: either this one, which has won, or one that a later action has begun.
+        // If the attempt has failed (_attempt is zero), wait until the keeper has seen that and runs no primary. There
+        // is no wait if this attempt has succeeded, or if a later action has begun another.
         WaitUntil(() => _attempt != 0 || !MayBePrimary);
         return _attempt == ownAttempt;
 

@@ -27,6 +27,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private readonly int _version = ServerPaths.ReadVersionFile(paths.Home) ?? 0;
 
     private readonly WalFolder _wal = new(paths.Wal);
+    /// <summary>A file that says where the data came from, until the data has run under the cluster.</summary>
     private readonly OriginNote _originNote = new(paths);
     private readonly Stopwatch _sinceFailure = Stopwatch.StartNew();
 
@@ -36,6 +37,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>The state of the data when it was last inspected on disk.</summary>
     private LocalCopy _onDisk = LocalCopy.Empty;
 
+    /// <summary>Observes the server while it is a standby.</summary>
     private StandbyRole? _standby;
 
     /// <summary>Observes the server while it is the primary; null at all other times.</summary>
@@ -44,8 +46,11 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>The running or finished check of the upstream; null if there is none.</summary>
     private UpstreamCheck? _upstreamCheck;
 
-    /// <summary>The job that replaces or repairs the data, and the one that fetches WAL for a standby.</summary>
-    private RunningJob? _job, _fetch;
+    /// <summary>The job that replaces or repairs the data; null if none runs.</summary>
+    private RunningJob? _job;
+
+    /// <summary>The job that fetches WAL for a standby; null if none runs.</summary>
+    private RunningJob? _fetch;
 
     /// <summary>The node that this copy follows or is rebuilt from; null if there is none.</summary>
     private NodeId? _upstream;
@@ -65,7 +70,10 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>The number of fetches that have failed in a row.</summary>
     private int _failedFetches;
 
-    /// <summary>The stage of a restore or an upgrade in which the server was last started; zero for none.</summary>
+    /// <summary>
+    /// The round in which the server was last started; zero for none. A round is a number that identifies one stage of
+    /// one restore or upgrade.
+    /// </summary>
     private ulong _startRound;
 
     /// <summary>The cached value of <see cref="LocalCopy.CanResume"/>; null if it must be computed again.</summary>
@@ -83,6 +91,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>Whether a copy from a backup was made or attempted since the standby last streamed.</summary>
     private bool _hasTriedBackup;
 
+    /// <summary>Runs the checks and plans the jobs of a procedure, which is a restore or an upgrade.</summary>
     public ProcedureWorker Procedures { get; } = new(paths, server, self, wake);
 
     /// <summary>When false, a demotion skips the check whether a server limit has to be lowered.</summary>
@@ -115,7 +124,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
 
         _checkFault = _upstreamCheck?.Fault ?? _checkFault;
-        // Partial data either has a part out of reach, such as a tablespace, or was left behind by an unfinished job.
+        // Data is partial either because a folder such as a tablespace is out of reach (IsIncomplete), or because an
+        // unfinished job has left it so.
         var isLeftPartial = copy is { Data: CopyData.Partial, IsIncomplete: false };
         var streamFault = _hasFailedToStream && details.IsAttached ? $"it does not stream; see {paths.Log}" : "";
         // Only the first fault is reported. If a job has left the data partial, its error explains the most.
@@ -144,6 +154,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _canResume = null;
     }
 
+    /// <summary>Gives the copy a new id, so that the cluster no longer mistakes it for the copy that it was.</summary>
     public void RenewId() => _data.RenewId();
 
     /// <summary>Starts the server as a standby without an upstream.</summary>
@@ -274,9 +285,10 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     {
         Detach();
         Procedures.EndCheck();
-        // Only an upgrade names the place where the database ran before.
-        var kind = facts.Procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
-        _job = Start(kind, work => Procedures.PlanReplacement(facts, work));
+        // Only an upgrade has From, which is the server installation that the database ran on before.
+        var isRestore = facts.Procedure.From is null;
+        var kind = isRestore ? CopyJob.Restore : CopyJob.Upgrade;
+        _job = StartPlannedJob(kind, work => Procedures.PlanReplacement(facts, work));
         Procedures.TrackWork(facts.Procedure.Round, _job.Work);
     }
 
@@ -405,10 +417,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         }
     }
 
-    private RunningJob StartJob(CopyJob kind, Action<DataJobSteps> steps) => Start(kind, work => () => steps(work));
+    private RunningJob StartJob(CopyJob kind, Action<DataJobSteps> steps) =>
+        StartPlannedJob(kind, work => () => steps(work));
 
+    /// <summary>Starts a job that has a part to run on this thread first.</summary>
     /// <param name="plan">Runs on this thread, and returns what is to run in the background.</param>
-    private RunningJob Start(CopyJob kind, Func<DataJobSteps, Action> plan)
+    private RunningJob StartPlannedJob(CopyJob kind, Func<DataJobSteps, Action> plan)
     {
         var cancellation = new CancellationTokenSource();
         var data = new DataJobSteps(paths, server, cancellation.Token);

@@ -9,6 +9,10 @@ namespace Ocf.PostgreSql;
 /// The resource agent <c>ocf:ocf:postgresql</c>. Its actions start and stop the <see cref="Keeper"/> process, which
 /// manages the server, or tell that process to promote, demote or reload.
 /// </summary>
+/// <remarks>
+/// The agent manages a server only after it has adopted it (<c>Adoption</c>), which the first start does. The
+/// helper <c>RunAsServerUser</c> needs a result, so an operation that has none returns its argument or zero.
+/// </remarks>
 internal sealed class PostgreSqlAgent() : ResourceAgent(
     "PostgreSQL with replicas that it creates, rewinds and promotes",
     [
@@ -97,7 +101,8 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
             var keeper = new KeeperProcess(paths);
             keeper.Kill();
             // Use a short timeout if the keeper has failed: its server may hang, and the failover waits for this stop.
-            new Postmaster(paths).Stop(File.Exists(keeper.FailureFile) ? CheckpointTimeout : _context.CleanStopTimeout);
+            var hasKeeperFailed = File.Exists(keeper.FailureFile);
+            new Postmaster(paths).Stop(hasKeeperFailed ? CheckpointTimeout : _context.CleanStopTimeout);
             hung = new Postmaster(paths).FindHungProcesses();
             RemoveLimits(paths);
             return InstanceState.Stopped;
@@ -114,6 +119,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     {
         var keeper = new KeeperProcess(paths);
         if (keeper.SendAction("monitor", _context) is { } state) return (InstanceState)state;
+        // The keeper does not answer. That is a failure, unless both the keeper and the server are gone.
         if (keeper.HasProcesses || new Postmaster(paths).HasProcesses()) throw KeeperFailure(paths);
         if (_context.IsRecurring && File.Exists(keeper.FailureFile))
             Console.Error.WriteLine(AgentRun.ReasonPrefix + KeeperFailure(paths).Message);
@@ -129,8 +135,8 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     }
 
     /// <summary>
-    /// Removes the raised server limits, which would keep an operator from lowering one. If this fails, the next start
-    /// removes them.
+    /// Removes the lines in which the keeper has recorded its values for settings such as <c>max_connections</c>. They
+    /// would keep an operator from lowering such a setting. If the removal fails, the next start repeats it.
     /// </summary>
     private static void RemoveLimits(ServerPaths paths)
     {
@@ -189,6 +195,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
         {
             return await RunAsServerUser(paths =>
             {
+                // Owner is the resource that has last started this copy; it is empty if none is recorded.
                 var isAdopted =
                     paths.Owner == "" ? new Postmaster(paths).IsRunByAgent() : paths.Owner == _context.Resource;
                 return isAdopted ? operation(paths) : InstanceState.Stopped;

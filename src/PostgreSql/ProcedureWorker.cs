@@ -11,6 +11,10 @@ namespace Ocf.PostgreSql;
 /// <remarks>
 /// A procedure passes through the stages of <see cref="DatabaseStage"/> in order. A "round" is a number that identifies
 /// one stage of one procedure, so that the outcome of some work is never mistaken for that of another stage.
+/// <para>
+/// A "place" is an installation of one major version of PostgreSQL, with its data directory. An upgrade, or the undoing
+/// of one, moves the database from one place (<c>From</c>) to another (<c>Goal.Place</c>). A restore has neither.
+/// </para>
 /// </remarks>
 internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, NodeId self, Action wake) : IDisposable
 {
@@ -26,7 +30,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     /// <summary>Cancels the check; null unless a check has been started and not yet ended.</summary>
     private CancellationTokenSource? _checkCancellation;
 
-    /// <summary>The text last written to the permit file; null before the first write.</summary>
+    /// <summary>The text last written by <see cref="UpdatePermitFile"/>; null before the first write.</summary>
     private string? _permit;
 
     /// <summary>The latest background deletion of a restore's files. The next restore waits for it.</summary>
@@ -54,7 +58,6 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     {
         EndCheck();
         var procedure = facts.Procedure;
-        // Only an upgrade, or the undoing of one, names the place of another version.
         var isRestore = procedure.Goal.Place is null;
         _checkCancellation = new CancellationTokenSource(isRestore ? Timeout.InfiniteTimeSpan : CheckTimeout);
         var work = new DataJobSteps(paths, server, _checkCancellation.Token);
@@ -67,16 +70,19 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         void Check()
         {
             var upgrade = new UpgradeJob(paths, server, work, facts.Record, procedure);
-            if (procedure.Goal.Place is not { } place) restore?.Check(isPrimary);
-            else if (procedure.Goal.Task == DatabaseTask.Upgrade) upgrade.Check(place, isPrimary);
-            else upgrade.CheckUndo(place, self);
+            if (procedure.Goal.Place is not { } targetPlace) restore?.Check(isPrimary);
+            else if (procedure.Goal.Task == DatabaseTask.Upgrade) upgrade.Check(targetPlace, isPrimary);
+            else upgrade.CheckUndo(targetPlace, self);
         }
     }
 
     /// <summary>Returns the upgrade or restore job to run in the stage <see cref="DatabaseStage.Working"/>.</summary>
-    public Action PlanReplacement(ProcedureFacts facts, DataJobSteps work) => facts.Procedure.From is { } from
-        ? () => new UpgradeJob(paths, server, work, facts.Record, facts.Procedure).Run(from)
-        : CreateRestoreJob(facts, work).Run;
+    public Action PlanReplacement(ProcedureFacts facts, DataJobSteps work)
+    {
+        if (facts.Procedure.From is { } sourcePlace)
+            return () => new UpgradeJob(paths, server, work, facts.Record, facts.Procedure).Run(sourcePlace);
+        return CreateRestoreJob(facts, work).Run;
+    }
 
     /// <summary>Records the task whose outcome is reported for that round.</summary>
     /// <param name="work">
@@ -96,20 +102,22 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
 
         // A restore needs its files until the stage Following, in which it only waits for the standbys to stream.
         var isRestoring = procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restore?.Procedure;
+        // Failure is null while the work runs, empty after a success, and otherwise the error.
         var isWorkRunning = Work is { Failure: null };
         if (_restore is not null && !isRestoring && !isWorkRunning) DiscardRestore();
         UpdatePermitFile(record);
     }
 
     /// <summary>
-    /// Writes the permit file, which names the major version that the resource's parameters may change to, or deletes
-    /// it if there is no such version.
+    /// Writes the permit file, or deletes it if there is nothing to permit. The agent refuses a change of the resource's
+    /// parameters to another major version, unless this file names that version.
     /// </summary>
     private void UpdatePermitFile(DatabaseRecord record)
     {
         var procedure = record.Procedure;
         // While an upgrade or its undoing is prepared, permit the version that it leads to. Otherwise, if an operator
-        // has begun to undo the last upgrade, permit the upgraded version. A missing version gives an empty text.
+        // has begun to undo the last upgrade, permit the upgraded version, which is the successor of the version before
+        // that upgrade (Former). A missing version gives an empty text.
         var permit = procedure is { Stage: DatabaseStage.Checking or DatabaseStage.Ready, IsCheckOnly: false }
             ? $"{procedure.Goal.Place?.Version}"
             : $"{record.Former?.Successor?.Version}";

@@ -4,11 +4,13 @@ using Ocf.Resources;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Fetches from the archive the WAL that a standby needs and the primary has already removed. With
-/// <c>restore_command</c> the server would do that itself, but also during an election, and it would follow an
-/// abandoned timeline where a segment is missing. This class fetches only complete segments of the primary's history,
-/// and stops when its job ends.
+/// Fetches from the archive the WAL that a standby needs and the primary has already removed. It fetches only complete
+/// segments of the primary's timeline history, and stops when its job ends.
 /// </summary>
+/// <remarks>
+/// PostgreSQL's own <c>restore_command</c> is not used for this. The server would go on fetching while a new primary is
+/// being elected, and where a segment is missing it would follow an abandoned timeline.
+/// </remarks>
 internal sealed class WalFetch(
     ServerPaths paths, ServerOptions options, RepairSource source, CancellationToken cancellation)
 {
@@ -33,12 +35,13 @@ internal sealed class WalFetch(
         var checkedTimeline = 0;
         var firstLsn = from - from % segmentSize;
         // History files are installed in order, beginning with that of the timeline on which the fetch starts.
+        // history.Ends lists each timeline with the LSN at which it ends, oldest first.
         var firstTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline;
         var lastInstalledHistory = firstTimeline - 1;
         for (var lsn = firstLsn; ; lsn += segmentSize)
         {
             // A segment belongs to the timeline on which it was completed, which is the first that reaches the
-            // segment's end. If no timeline does, the primary is still writing the segment.
+            // segment's end. If no timeline does, the result is zero, and the primary is still writing the segment.
             var segmentTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= lsn + segmentSize).Timeline;
             var isBeingWritten = segmentTimeline == 0;
             var name = ArchivedRange.NameOf(new(segmentTimeline, lsn), segmentSize);
@@ -61,17 +64,17 @@ internal sealed class WalFetch(
             }
 
             Install(file, name, control);
-            // Install the history files last. A server that has a history file before any WAL of that timeline would
-            // be reported with CopyDetails.HasHistoryWithoutWal.
+            // Install the history files only after the segment. A server that has a timeline's history file but none of
+            // its WAL is stuck if that timeline is then abandoned (CopyDetails.HasHistoryWithoutWal).
             for (; lastInstalledHistory < checkedTimeline; lastInstalledHistory++)
                 InstallHistory(lastInstalledHistory + 1);
         }
     }
 
     /// <summary>
-    /// Makes the primary switch to a new segment. After two promotions within one segment, only the segment that the
-    /// primary is still writing has the WAL of the first timeline. An idle database would not complete it before the
-    /// standby is given up and copied anew.
+    /// Makes the primary complete the segment that it is writing, so that the segment can be fetched. A standby needs
+    /// that segment if there were two promotions within it, because no other file has the WAL of the first timeline. An
+    /// idle primary would not complete it by itself before the standby is given up and copied anew.
     /// </summary>
     /// <returns>The exception that ends this run. The next run finds the segment.</returns>
     private IOException RequestCompletion()

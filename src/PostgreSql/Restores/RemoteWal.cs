@@ -10,6 +10,9 @@ namespace Ocf.PostgreSql;
 internal sealed class RemoteWal(
     ServerPaths paths, CopyContext context, ControlFile control, CancellationToken cancellation)
 {
+    private const int TimelineDigits = 8;
+    private const int SegmentNameLength = 24;
+
     private readonly string _folder = WalSupply.FolderOf(paths);
     private readonly HashSet<string> _requested = [];
 
@@ -50,7 +53,8 @@ internal sealed class RemoteWal(
         return true;
     }
 
-    /// <returns>Null if no server has the history file of that timeline.</returns>
+    /// <summary>Fetches a timeline's history file from the first server that has it.</summary>
+    /// <returns>The text of the file; null if no server has it.</returns>
     public string? FetchHistory(int timeline)
     {
         var text = Sources.Select(source => TryRequest(() => source.ReadHistoryFile(timeline)))
@@ -71,9 +75,10 @@ internal sealed class RemoteWal(
         {
             var isCompleteHere = queue.IsDone(name) && File.Exists(Path.Combine(paths.Wal, name));
             if (isCompleteHere || waitingHere.Contains(name)) continue;
-            // A name begins with the 8 digits of a timeline, and a segment's has 24 before an optional ".partial".
-            if (name.EndsWith(".history", StringComparison.Ordinal)) FetchHistory((int)WalText.ParseHex(name[..8]));
-            else TryFetchSegment(name[..24]);
+            // Each name begins with a timeline in hexadecimal. A segment's name may be followed by ".partial".
+            var isHistoryFile = name.EndsWith(".history", StringComparison.Ordinal);
+            if (isHistoryFile) FetchHistory((int)WalText.ParseHex(name[..TimelineDigits]));
+            else TryFetchSegment(name[..SegmentNameLength]);
         }
     }
 

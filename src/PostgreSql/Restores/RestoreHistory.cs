@@ -2,8 +2,9 @@ using Ocf.Resources;
 
 namespace Ocf.PostgreSql;
 
-/// <summary>The timeline history that a restore follows.</summary>
-/// <param name="Text">The history file of its last timeline.</param>
+/// <summary>The chain of PostgreSQL timelines along which a restore replays the WAL.</summary>
+/// <param name="Timeline">The last timeline of the chain.</param>
+/// <param name="Text">The content of that timeline's history file.</param>
 /// <param name="NewestArchived">The highest timeline in the archive, in any history.</param>
 internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchived)
 {
@@ -14,7 +15,9 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     /// <param name="known">
     /// A position that the history is known to reach; its timeline is zero if nothing is known.
     /// </param>
-    /// <param name="isAbandoned">See <see cref="KnownWal.IsAbandoned"/>.</param>
+    /// <param name="isAbandoned">
+    /// Whether an earlier restore has abandoned the known history, so that no later timeline continues it.
+    /// </param>
     /// <param name="start">The start position of the newest backup.</param>
     /// <param name="time">
     /// The target time. If nothing is known, timelines begun by restores after this time are not followed.
@@ -24,7 +27,8 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
         ArchiveReader archive, ControlFile control, WalPosition known, bool isAbandoned, WalPosition start, long time,
         Func<int, string?> readLocal)
     {
-        var timeline = known.Timeline != 0 ? known.Timeline : start.Timeline;
+        var isPositionKnown = known.Timeline != 0;
+        var timeline = isPositionKnown ? known.Timeline : start.Timeline;
         var laterHistories = archive.FetchHistoriesAbove(timeline);
         var newest = laterHistories.Keys.Append(timeline).Max();
         var candidates = laterHistories.Reverse().Select(each => new RestoreHistory(each.Key, each.Value, newest));
@@ -36,19 +40,23 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
         if (text is not null) return new(timeline, text, newest);
         // Archiving may have begun on the backup's timeline. Its ancestors do not matter for a replay from there.
         if (timeline == start.Timeline) return new(timeline, Text: "", newest);
+        // Fetch returns null on success, and otherwise the reason for the failure.
         if (archive.Fetch(WalFolder.HistoryName(timeline)) is { } refusal)
             throw new IOException(
                 $"no running copy has {refusal.Name}, and the archive does not give it ({refusal}): restore on a "
                 + "node whose copy had that timeline");
         return new(timeline, File.ReadAllText(archive.FetchedFile), newest);
 
-        bool CanFollow(RestoreHistory candidate) => known.Timeline == 0
-            ? !candidate.HasRestoreAfter(time) && candidate.BelongsToDatabase(control, start, archive)
-            : !isAbandoned && BackupLabel.HistoryContains(candidate.Forks, known);
+        bool CanFollow(RestoreHistory candidate)
+        {
+            if (isPositionKnown) return !isAbandoned && BackupLabel.HistoryContains(candidate.Forks, known);
+            return !candidate.HasRestoreAfter(time) && candidate.BelongsToDatabase(control, start, archive);
+        }
     }
 
     /// <summary>
-    /// Gives the new data the history files up to that ancestor, and placeholders for all other timelines.
+    /// Writes the history files of this chain, up to the timeline <paramref name="ancestor"/>, into the restored data's
+    /// WAL folder. All other timelines get placeholder files, so that the server does not reuse their numbers.
     /// </summary>
     /// <param name="highestUsed">The highest timeline that anybody has used. The server begins the next one.</param>
     public void WriteFiles(string wal, int ancestor, int highestUsed)
@@ -68,16 +76,17 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     private bool HasRestoreAfter(long time) => WalText.ParseRestores(Text).Any(restore => restore.Time > time);
 
     /// <summary>
-    /// Whether this history belongs to the backup's database. Another database may have written to the archive, which
-    /// only its segments reveal. A history that does not contain the backup stems from an earlier restore, and needs an
-    /// older backup.
+    /// Whether this history belongs to the backup's database, and not to another one that has written to the same
+    /// archive. A history file does not name its database, so the first segment of its last timeline is checked. If the
+    /// archive lacks that segment, the history must at least contain the start of the backup.
     /// </summary>
     private bool BelongsToDatabase(ControlFile control, WalPosition backup, ArchiveReader archive)
     {
+        // The last but one entry is the position at which the last timeline forks from its parent.
         if (Forks.Ends is not [.., var fork, _]) return false;
         var firstSegment = ArchivedRange.NameOf(fork with { Timeline = Timeline }, control.SegmentSize);
         var isArchived = archive.Fetch(firstSegment) is null;
-        return isArchived ? WalSupply.IsSegmentOf(
-            control, archive.FetchedFile, firstSegment) : BackupLabel.HistoryContains(Forks, backup);
+        if (isArchived) return WalSupply.IsSegmentOf(control, archive.FetchedFile, firstSegment);
+        return BackupLabel.HistoryContains(Forks, backup);
     }
 }

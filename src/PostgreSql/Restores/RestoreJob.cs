@@ -42,6 +42,7 @@ internal sealed class RestoreJob(
         else
         {
             var prepared = source.Prepare();
+            // The search through the WAL has noted what the replay will demand: tablespaces and disk space.
             prepared.Search.Demands.CheckTablespaces();
             // The amount of WAL that is known to exist beyond what the search has read.
             var laterWalBytes = Math.Max(0, (long)facts.Known.End.Lsn - (long)prepared.Search.End.Lsn);
@@ -63,9 +64,11 @@ internal sealed class RestoreJob(
         var source = new RestoreSource(paths, _context, work, facts, preparation);
         // Normally the present data stays in place until the restore is known to work. It must go first only if the
         // backup has yet to be fetched, and would overwrite its tablespaces.
-        var mark = preparation.Prepared is null && source.MustSetDataAsideFirst ? SetPresentDataAside() : null;
+        var mustSetAsideNow = preparation.Prepared is null && source.MustSetDataAsideFirst;
+        var mark = mustSetAsideNow ? SetPresentDataAside() : null;
         var prepared = preparation.Prepared is { } earlier ? source.CatchUp(earlier) : source.Prepare();
         preparation.Prepared = null;
+        // BestStop is the position at which the replay is to end, with the last commit before that position.
         var (end, lastCommit) = prepared.Search.BestStop ?? throw new IOException("the WAL has no consistent end");
         // The server replays all WAL that it is given, so the WAL itself is cut off at the chosen end.
         var restoreCommand = prepared.Supply.CutOffAt(
@@ -92,12 +95,14 @@ internal sealed class RestoreJob(
     }
 
     /// <summary>
-    /// Whether the replay ends because the WAL has run out, and not at a point that the operator has named. A commit
-    /// that is named by its exact time and a restore point are such points, although they do not finish the search.
+    /// Whether the replay ends because the WAL has run out, and not at a point that the operator has named. A finished
+    /// search has reached such a point. So has a search for a restore point, or for the exact time of a commit,
+    /// although these two do not set <c>IsFinished</c>.
     /// </summary>
     private bool StopsAtEndOfWal(TargetSearch search) => search is { IsFinished: false, EndsAtNamedCommit: false }
         && facts.Procedure.Goal.Target is not { Kind: RestoreTargetKind.RestorePoint };
 
+    /// <summary>Moves the present data away, and returns the marker on disk from which it can be put back.</summary>
     private ReplacementMark SetPresentDataAside()
     {
         var mark = ReplacementMark.Begin(paths, work, facts.Procedure.Id);
@@ -147,8 +152,9 @@ internal sealed class RestoreJob(
     }
 
     /// <summary>
-    /// Switches to a new WAL segment, so that the following promotion does not fork within the same one. See
-    /// <see cref="UpstreamServer.SegmentSentFrom"/>. The server is stopped, so the statement is piped into
+    /// Switches to a new WAL segment, so that the following promotion does not fork within the same one. After two
+    /// forks in one segment, the server has renamed a file that standbys need
+    /// (<see cref="UpstreamServer.SegmentSentFrom"/>). The server is stopped, so the statement is piped into
     /// <c>postgres --single</c>.
     /// </summary>
     private void SwitchWalSegment() => work.Programs.Run(

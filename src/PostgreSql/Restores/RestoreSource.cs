@@ -62,8 +62,13 @@ internal sealed class RestoreSource(
     public void CheckRoom(long backupBytes = 0)
     {
         var sizes = new DataFolder(paths).MeasureSizes(paths.Data);
-        // The first entry is the data directory. The tablespaces are assumed to have their present sizes.
-        if (backupBytes > 0) sizes[0].Bytes = backupBytes - sizes.Skip(1).Sum(each => each.Bytes);
+        // The first entry is the data directory, and the others are the tablespaces. Assume that the tablespaces keep
+        // their present sizes, and that the rest of the backup goes to the data directory.
+        if (backupBytes > 0)
+        {
+            var tablespaceBytes = sizes.Skip(1).Sum(each => each.Bytes);
+            sizes[0].Bytes = backupBytes - tablespaceBytes;
+        }
         if (Disks.FindShortage(sizes) is { } shortage) throw new IOException(shortage);
     }
 
@@ -79,7 +84,7 @@ internal sealed class RestoreSource(
 
     /// <summary>Stages the set-aside data or a backup, and finds the target in its WAL.</summary>
     public PreparedRestore Prepare() =>
-        FindSetAsideData() is var (data, control) ? Prepare(data, control) : PrepareBackup();
+        FindSetAsideData() is var (data, control) ? PrepareSetAsideData(data, control) : PrepareBackup();
 
     /// <summary>Adds the WAL that has been written since the check.</summary>
     public PreparedRestore CatchUp(PreparedRestore prepared)
@@ -103,7 +108,7 @@ internal sealed class RestoreSource(
         return data.ReadControlFile() is { } control && control.System == facts.Known.System ? (data, control) : null;
     }
 
-    private PreparedRestore Prepare(SetAsideData data, ControlFile control)
+    private PreparedRestore PrepareSetAsideData(SetAsideData data, ControlFile control)
     {
         var staged = preparation.Stage(data.Tablespaces);
         if (Disks.FindShortage(data.Sizes) is { } shortage) throw new IOException(shortage);
@@ -119,7 +124,10 @@ internal sealed class RestoreSource(
         return prepared;
     }
 
-    /// <summary>Tries older backups until the target lies after the end of one.</summary>
+    /// <summary>
+    /// Stages the newest backup from which the target can be reached. If the target is not in the WAL after a backup,
+    /// the search is repeated from the next older one.
+    /// </summary>
     private PreparedRestore PrepareBackup()
     {
         if (!context.Settings.HasBackups)
@@ -131,8 +139,8 @@ internal sealed class RestoreSource(
         var fetched = ChooseBackup(facts.Known.System, ownHistory, MaxBackupEnd) ?? throw NoBackupError();
         var staged = Fetch(fetched);
         // pgBackRest can read the archive only with data of its database, so a backup had to be fetched first. The
-        // history in the archive may rule that backup out, so choose again. From here on, the backup that is searched
-        // may differ from the one that is staged.
+        // history in the archive may rule that backup out, so choose again. From here on there are two backups: the one
+        // whose files are staged, and the candidate whose WAL is searched. The candidate is fetched once it succeeds.
         var control = ControlFile.Read(paths with { Data = staged.Data });
         var history = FindHistory(staged, control, BackupLabel.ReadStart(staged.Data));
         var backup = ChooseBackup(control.System, history.Forks, MaxBackupEnd) ?? throw NoBackupError();
@@ -247,6 +255,7 @@ internal sealed class RestoreSource(
             throw new IOException("the backup is of another database than the one of that time");
         var archive = ArchiveFor(staged);
         var isPresentDatabase = control.System == facts.Record.System;
+        // Only a restore to a time limits which timelines may be followed.
         var time = _goal.Target is null ? _goal.Time : DatabaseGoal.Latest;
         return RestoreHistory.Find(
             archive, control, FindKnownEnd(control), facts.Known.IsAbandoned, start, time, ReadHistoryFile);
@@ -356,8 +365,9 @@ internal sealed class RestoreSource(
         var remedy = search.BestStop switch
         {
             null => "",
-            (_, not 0 and var time) when _goal.Target is null or { Kind: RestoreTargetKind.SetAside } =>
-                $", or accept the loss by restoring to '{DatabaseCopyFormatter.FormatTimestamp(time)}'",
+            (End: _, LastCommit: not 0 and var commitTime)
+                when _goal.Target is null or { Kind: RestoreTargetKind.SetAside } =>
+                $", or accept the loss by restoring to '{DatabaseCopyFormatter.FormatTimestamp(commitTime)}'",
             var (end, _) => $", or accept the loss by restoring to lsn:{DatabaseCopyFormatter.FormatLsn(end.Lsn)}",
         };
         return new IOException(

@@ -13,6 +13,11 @@ namespace Ocf.PostgreSql;
 /// that the last restore has replaced and replays all its WAL. A null <c>Target</c> means that the goal is its
 /// <c>Time</c>. A restore point never finishes the search, because the last one of that name counts.
 /// </remarks>
+/// <param name="goal">The restore that the operator has asked for.</param>
+/// <param name="origin">
+/// Where the replay of the backup starts and, if that is known, where the data becomes consistent. A replay cannot stop
+/// before that point.
+/// </param>
 /// <param name="endLsn">
 /// The LSN at which the search ends, because a search from a newer backup has covered the rest.
 /// </param>
@@ -28,6 +33,7 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     /// <summary>Where the last record that was read begins, so that more WAL can be read later.</summary>
     public ulong? LastRecordLsn { get; private set; }
 
+    /// <summary>The LSN from which to go on reading.</summary>
     public ulong ResumeLsn => LastRecordLsn ?? origin.Start.Lsn;
 
     /// <summary>The end of the WAL that was read.</summary>
@@ -47,6 +53,7 @@ internal sealed class TargetSearch(DatabaseGoal goal, ReplayOrigin origin, ulong
     /// <summary>Whether later WAL cannot change the result.</summary>
     public bool IsFinished { get; private set; }
 
+    /// <summary>What a replay of the records so far needs, such as tablespaces and disk space.</summary>
     public ReplayDemands Demands { get; } = new();
 
     /// <summary>Whether the last record that was added is the target, or lies after it.</summary>

@@ -11,7 +11,8 @@ namespace Ocf.PostgreSql;
 /// <param name="control">The control file of the data on which the WAL is replayed.</param>
 /// <remarks>
 /// A segment's "number" is its position in the WAL divided by the segment size. Its "name" also has a timeline, so a
-/// segment in which the history forks has several names. A fetch returns null on success, and otherwise a "refusal".
+/// segment in which the history forks has several names. A fetch from the archive returns null on success, and
+/// otherwise an <c>ArchiveRefusal</c>, which says why it failed.
 /// </remarks>
 internal sealed class WalSupply(ServerPaths paths, ControlFile control, TimelineHistory history, LocalWal local)
 {
@@ -66,7 +67,8 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// </summary>
     public static void CheckRoom(string folder, ControlFile control)
     {
-        if (Disks.FindShortage((folder, 4 * (long)control.SegmentSize)) is { } shortage)
+        const int reservedSegments = 4;
+        if (Disks.FindShortage((folder, reservedSegments * (long)control.SegmentSize)) is { } shortage)
             throw new IOException(shortage);
     }
 
@@ -100,6 +102,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <param name="newestTimeline">The highest timeline whose history file is known.</param>
     public void CheckArchiveEnds(ArchiveReader archive, int newestTimeline)
     {
+        // If the archive did deliver the last segment, then the WAL ran out because that segment is damaged.
         if (_lastRequest.Refusal is not { } first) throw new IOException(GapDescription);
         List<ArchiveRefusal> refusals = [first];
 
@@ -148,13 +151,16 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
             RandomAccess.SetLength(segment, (long)_segmentSize);
         }
 
-        // The command refuses history files and later segments, and prefers the restore's folder to the archive. Any
-        // other failure exits above 125, which makes the server give up instead of trying an abandoned timeline.
+        // The command refuses history files, and segments whose names sort after the last one.
+        var refuseOthers = $"case %f in *.history) exit 1;; esac; [ ! %f \\> {lastName} ] || exit 1; ";
+
+        // It prefers the restore's folder to the archive. PostgreSQL replaces %f by the name, and %p by the destination.
         var localFile = ArchiveTool.Quote(_folder).Replace("%", "%%") + "/%f";
-        return $"case %f in *.history) exit 1;; esac; [ ! %f \\> {lastName} ] || exit 1; "
-            + $"if [ -e {localFile} ]; then cp {localFile} %p; else "
-            + $"({(archiveCommand == "" ? "false" : archiveCommand)}\n); fi "
-            + "|| exit 126";
+        var fetchFromArchive = archiveCommand == "" ? "false" : archiveCommand;
+        var copyOrFetch = $"if [ -e {localFile} ]; then cp {localFile} %p; else " + $"({fetchFromArchive}\n); fi ";
+
+        // Any other failure exits above 125, which makes the server give up instead of trying an abandoned timeline.
+        return refuseOthers + copyOrFetch + "|| exit 126";
     }
 
     /// <summary>
@@ -193,7 +199,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         if (_segmentToDelete is not null) File.Delete(PathOf(_segmentToDelete));
         _segmentToDelete = null;
         var names = NamesOf(number);
-        _lastRequest = (number, TryFetch(names[0], names[0], archive), null);
+        _lastRequest = (number, Refusal: TryFetch(names[0], names[0], archive), LocalFile: null);
         if (_lastRequest.Refusal is null)
         {
             _lastArchived = names[0];

@@ -8,7 +8,10 @@ namespace Ocf.PostgreSql;
 /// It blocks, so it runs in the background.
 /// </summary>
 /// <param name="History">The timeline history of the primary.</param>
-/// <param name="Range">The files for which the primary is responsible; null if there are none.</param>
+/// <param name="Range">
+/// The files that the primary has archived so far, with any among them that the archive has refused; null if there are
+/// none.
+/// </param>
 /// <param name="Command">
 /// The archive command; empty if there is none, or if the server uses an <c>archive_library</c>.
 /// </param>
@@ -58,13 +61,18 @@ internal sealed record ArchivePass(
 
         if (!ArchivedRange.BelongsToHistory(History, SegmentSize, name))
         {
+            // The file is not on the primary's timelines. Archive it all the same if it is not a segment, or if a later
+            // restore may return to it.
             if (!WalFolder.IsSegment(name) || IsAbandonedByRestore(name)) return false;
-            // A restore that found such a segment before that of the next timeline would replay past the fork.
+            // Any other such segment must stay out of the archive. A restore could find it before the segment of the
+            // next timeline, and would then replay past the fork.
             _queue.SetAside(file, "it has WAL that the primary has abandoned");
             return true;
         }
 
         var isRefused = Range?.Refused.Contains(name) == true;
+        // An inherited file comes from an earlier primary, which may have archived it. Without a command that reads the
+        // archive, that cannot be checked, so a refusal is taken as proof.
         if (isRefused && _queue.IsInherited(file) && Archive is null)
         {
             _queue.SetAside(
@@ -72,11 +80,11 @@ internal sealed record ArchivePass(
             return true;
         }
 
-        // If this server has never seen its command succeed, the archive may have only a part of a refused file.
+        // Archive a file from before the range, and retry a refused one, of which the archive may have only a part.
         if (Range is null || Range.BeginsAfter(name) || isRefused) return false;
-        // The primary has the file too, and two nodes must not write it at once.
+        // Only the primary archives a file after the range. It has the file too, and two nodes must not write it at once.
         if (Range.EndsBefore(name)) return !IsPrimary;
-        // The file lies within the archived range.
+        // The file lies within the range, so it is archived already.
         DurableFile.Delete(file);
         return true;
     }
@@ -87,6 +95,7 @@ internal sealed record ArchivePass(
     /// </summary>
     private bool IsAbandonedByRestore(string segment)
     {
+        // The first eight digits of a segment's name are its timeline.
         var timeline = (int)WalText.ParseHex(segment[..8]);
         var ancestor = History.Ends.LastOrDefault(end => end.Timeline <= timeline).Timeline;
         var text =

@@ -5,9 +5,13 @@ namespace Ocf.PostgreSql;
 
 /// <summary>
 /// Preserves WAL files that still have to be archived but that no server would archive. Every server starts as a
-/// standby, which deletes such files, and so does a repair. The queue consists of hard links, because a stuck archive
-/// may have filled the disk.
+/// standby, and a standby deletes such files, as does a repair of the data. The queue consists of hard links, because a
+/// stuck archive may have filled the disk.
 /// </summary>
+/// <remarks>
+/// PostgreSQL keeps a status file for each WAL file: <c>NAME.ready</c> while it waits for the server's own archiver,
+/// and <c>NAME.done</c> afterwards. A file that this queue takes over is marked as done.
+/// </remarks>
 internal sealed class ArchiveQueue(ServerPaths paths)
 {
     /// <summary>
@@ -48,7 +52,10 @@ internal sealed class ArchiveQueue(ServerPaths paths)
 
     private string StatusFolder => Path.Combine(paths.Wal, "archive_status");
 
-    /// <summary>Whether the address in a segment's first page matches the segment's name.</summary>
+    /// <summary>
+    /// Whether a segment has the WAL that its name says, and was not recycled. The WAL address in its first page must
+    /// match the part of the name after the eight digits of the timeline.
+    /// </summary>
     /// <param name="intendedName">The intended name, if the file does not have it yet.</param>
     public static bool IsIntact(string file, string? intendedName = null)
     {
@@ -122,7 +129,10 @@ internal sealed class ArchiveQueue(ServerPaths paths)
         }
     }
 
-    /// <summary>Leaves a file to the archiver of a primary. The status keeps a checkpoint from deleting it.</summary>
+    /// <summary>
+    /// Moves a file from this queue to the primary's own archiver. Its <c>.ready</c> status keeps a checkpoint from
+    /// deleting it.
+    /// </summary>
     public void HandToServer(string file)
     {
         var name = Path.GetFileName(file);
@@ -152,7 +162,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
 
     /// <summary>
     /// Sets all queued files aside when another database replaces this one. A history file does not identify its
-    /// database, so the queue must not outlast the data.
+    /// database, so it would otherwise be archived for the new one.
     /// </summary>
     public void Abandon()
     {

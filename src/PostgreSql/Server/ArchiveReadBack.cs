@@ -3,10 +3,13 @@ using System.Diagnostics;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Reads a segment back from the archive if the server's archiver has failed for it and then reported success. That
-/// success may be false: with <c>archive-push-queue-max</c>, pgBackRest drops WAL when too much of it waits. An empty
-/// file with the segment's name remains until the archive gives that segment, or the operator deletes the file.
+/// Verifies that a WAL segment is in the archive, if the server's archiver has first failed for it and then reported
+/// success. That success may be false: with <c>archive-push-queue-max</c>, pgBackRest drops WAL when too much waits.
 /// </summary>
+/// <remarks>
+/// A segment that has failed is a suspect. Once the archiver is done with it, it gets a marker: an empty file with its
+/// name. The marker remains until the segment can be fetched from the archive, or the operator deletes the marker.
+/// </remarks>
 internal sealed class ArchiveReadBack(ServerPaths paths)
 {
     /// <summary>The limit on marker files. A failing archive would otherwise add one for each segment.</summary>
@@ -17,10 +20,15 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
     private readonly string _markerFolder = paths.InHome("set-aside/wal-dropped");
     private readonly Stopwatch _sinceFetch = new();
     private readonly SortedSet<string> _suspects = new(StringComparer.Ordinal);
+
+    /// <summary>The archiver's statistics at the last observation; null before the first.</summary>
     private (string FailureCount, string LastArchived)? _previous;
+
+    /// <summary>The markers whose segments the last background fetch did not get.</summary>
     private string[] _missingMarkers = [];
     private Task<string[]>? _fetch;
 
+    /// <summary>A warning if the archive lacks a segment; otherwise null.</summary>
     public string? Fault => Array.Find(_missingMarkers, File.Exists) is { } marker
         ? $"the archive lacks {Path.GetFileName(marker)} and perhaps more, although its command has reported success: "
             + $"fix the archive, take a new backup, and delete {_markerFolder}"
@@ -33,12 +41,15 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
     public void Observe(string failureCount, string lastFailed, string lastArchived, ulong segmentSize)
     {
         var queue = new ArchiveQueue(paths);
-        // The statistics outlast a restart, so the first failure seen may be of a segment that has expired since.
+        // Ignore the first observation. The statistics outlast a restart, so its failure may be of a segment so old that
+        // the archive has rightly deleted it since.
         if (_previous is var (countBefore, archivedBefore) && failureCount != countBefore
             && WalFolder.IsSegment(lastFailed))
         {
             _suspects.Add(lastFailed);
-            // In a burst, segments fail and are dropped between two checks, and only the last failure is visible.
+            // Several segments may fail and be dropped between two observations, and only the last failure is visible.
+            // So also suspect the preceding segment, if this server has archived it since the last observation. The
+            // first eight digits of a name are its timeline.
             var earlier = SegmentBefore(lastFailed, segmentSize);
             var isOfThisServer = archivedBefore.StartsWith(earlier[..8], StringComparison.Ordinal)
                 || queue.IsDone(earlier);
@@ -46,6 +57,7 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
         }
 
         _previous = (failureCount, lastArchived);
+        // ReadyNames are the segments that still wait for the archiver.
         foreach (var name in _suspects.Except(queue.ReadyNames).ToList())
         {
             _suspects.Remove(name);
@@ -82,6 +94,8 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
 
     private static string SegmentBefore(string name, ulong segmentSize)
     {
+        // A name has three groups of eight hexadecimal digits: the timeline, the upper 32 bits of the LSN, and the
+        // segment's index within those 4 GB.
         var start = (WalText.ParseHex(name[8..16]) << 32) + WalText.ParseHex(name[16..]) * segmentSize;
         return name[..8] + WalFolder.GetSegmentSuffix(start - Math.Min(start, segmentSize), segmentSize);
     }

@@ -37,6 +37,8 @@ internal sealed partial class ArchiveReader(
     /// <summary>The path of the file that the last successful <see cref="Fetch"/> delivered.</summary>
     public string FetchedFile => Path.Combine(folder, "fetched");
 
+    private bool UsesPgBackRest => options.Stanza != "";
+
     /// <summary>Fetches a file from the archive to <see cref="FetchedFile"/>.</summary>
     /// <returns>Null if the archive has delivered the file; otherwise its refusal.</returns>
     public ArchiveRefusal? Fetch(string name)
@@ -92,27 +94,32 @@ internal sealed partial class ArchiveReader(
     /// <summary>Returns the command's output without digits, which removes file names, times and process ids.</summary>
     private static string NormalizedOutputOf(ArchiveRefusal refusal) => HexDigitPattern().Replace(refusal.Output, "");
 
-    private string[] CommandFor(string name, string output) => options.Stanza == ""
-        ? ArchiveCommand.WrapInShell(
-            paths.Data, ArchiveCommand.Expand(options.RestoreCommand, name, FetchedFile, paths.Data), output)
-        : ArchiveCommand.WrapInShell(
+    private string[] CommandFor(string name, string output)
+    {
+        if (!UsesPgBackRest)
+            return ArchiveCommand.WrapInShell(
+                paths.Data, ArchiveCommand.Expand(options.RestoreCommand, name, FetchedFile, paths.Data), output);
+        return ArchiveCommand.WrapInShell(
             data,
             $"pgbackrest --stanza={options.Stanza} --pg1-path={ArchiveTool.Quote(data)} --log-level-console=warn "
                 + $"archive-get {name} {ArchiveTool.Quote(FetchedFile)}",
             output);
+    }
 
     /// <summary>
     /// Whether the refusal shows an error rather than an absent file. If one of several repositories fails, pgBackRest
     /// only prints a warning, and answers for the others.
     /// </summary>
-    private bool IsError(ArchiveRefusal refusal) => options.Stanza == ""
-        ? refusal.ExitCode > MaxOrdinaryExitCode
-        : refusal.ExitCode != PgBackRestNotFound
-            || (WalFolder.IsSegment(refusal.Name) && RepositoryErrorPattern().IsMatch(refusal.Output));
+    private bool IsError(ArchiveRefusal refusal)
+    {
+        if (!UsesPgBackRest) return refusal.ExitCode > MaxOrdinaryExitCode;
+        if (refusal.ExitCode != PgBackRestNotFound) return true;
+        return WalFolder.IsSegment(refusal.Name) && RepositoryErrorPattern().IsMatch(refusal.Output);
+    }
 
     /// <summary>
-    /// Returns a refusal that differs from the majority, even on a retry, or null. If the command never prints the same
-    /// text twice, there is no majority, and its output proves nothing.
+    /// Returns a refusal whose answer differs from that of the majority, even on a retry; null if there is none. There
+    /// may be no majority, as when the command never prints the same text twice. The answers then prove nothing.
     /// </summary>
     private ArchiveRefusal? FindOutlier(List<ArchiveRefusal> refusals, Func<ArchiveRefusal, string> getAnswer)
     {

@@ -54,8 +54,10 @@ internal sealed class CopyContext(string[] variables)
            select $"{name}={Environment.GetEnvironmentVariable(name)}",
     ]);
 
-    /// <summary>Returns this context with the parameters of another major version.</summary>
-    /// <remarks>The place's parameters come first, because the first variable of a name wins.</remarks>
+    /// <summary>
+    /// Returns this context with the parameters that locate the programs and files of another major version.
+    /// </summary>
+    /// <remarks>The new parameters come first, because the first variable of a name wins.</remarks>
     public CopyContext WithPlace(ServerPlace place) =>
         new([.. place.Parameters.Select(parameter => $"OCF_RESKEY_{parameter}"), .. variables]);
 

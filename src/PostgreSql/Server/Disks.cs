@@ -22,14 +22,15 @@ internal static partial class Disks
     public const string NotCopiedPrefix = "pgsql_tmp.";
 
     /// <summary>
-    /// Returns a path inside that folder, and so on its file system, that no copy or backup of this node includes.
+    /// Returns a path for the agent's own files inside the given folder. It is on the folder's file system, but no copy
+    /// or backup of this node includes it.
     /// </summary>
     public static string AgentPathIn(string folder, string name) =>
         Path.Combine(folder, AgentFolderName, NotCopiedPrefix + name);
 
     /// <summary>
-    /// Returns a path to which the folder's files can be renamed: the given path in the agent's home folder if that is
-    /// on the same mount, and otherwise its counterpart inside the folder itself.
+    /// Returns a path to which files of <paramref name="folder"/> can be renamed. That is <paramref name="inHome"/>, a
+    /// path in the agent's home folder, if both are on the same mount. Otherwise it is a path inside the folder itself.
     /// </summary>
     public static string OnSameMountAs(string folder, ServerPaths paths, string inHome) =>
         MountOf(folder) == MountOf(paths.Home)
@@ -72,7 +73,9 @@ internal static partial class Disks
         return null;
     }
 
-    /// <summary>The fullest of the copy's file systems, with a warning unless it has enough room.</summary>
+    /// <summary>
+    /// Returns how much room the fullest of the copy's file systems has, and a warning unless that is enough.
+    /// </summary>
     public static (DiskRoom Room, string? Warning) MeasureRoom(ServerPaths paths)
     {
         var folders = ServerFiles.ListEntries(paths.InData("pg_tblspc")).Prepend(paths.Wal).Prepend(paths.Data);
@@ -122,8 +125,11 @@ internal static partial class Disks
     {
         // A file system that reports no size cannot be judged.
         if (space.Bytes == 0) return DiskRoom.Enough;
-        if (space.FreeBytes < 1 << 20 || HasNoInodes(space)) return DiskRoom.Full;
-        return space.FreeBytes < Math.Min(space.Bytes / 20, 1 << 30) ? DiskRoom.Low : DiskRoom.Enough;
+        const int megabyte = 1 << 20;
+        const int gigabyte = 1 << 30;
+        if (space.FreeBytes < megabyte || HasNoInodes(space)) return DiskRoom.Full;
+        var fivePercent = space.Bytes / 20;
+        return space.FreeBytes < Math.Min(fivePercent, gigabyte) ? DiskRoom.Low : DiskRoom.Enough;
     }
 
     private static string NearestExistingFolder(string path) =>

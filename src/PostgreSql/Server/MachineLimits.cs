@@ -3,8 +3,8 @@ using System.Globalization;
 namespace Ocf.PostgreSql;
 
 /// <summary>
-/// Checks that this machine has the memory and the log folder that a configuration needs. A <see cref="SettingsTrial"/>
-/// cannot simply try these, because the real server is using its memory and its log at that time.
+/// Checks that this machine has the memory and the log folder that a PostgreSQL configuration needs. A trial start with
+/// that configuration (<see cref="SettingsTrial"/>) cannot test these, because the real server is using them.
 /// </summary>
 /// <param name="readSetting">Has the server compute a setting from that configuration.</param>
 internal sealed class MachineLimits(ServerPaths paths, string config, Func<string, string> readSetting)
@@ -30,7 +30,8 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
 
     private string? FindMemoryShortage()
     {
-        // With huge_pages on, the server does not start without them. The kernel's counts are of the default page size.
+        // With huge_pages on, the server does not start without enough of them. The kernel counts only pages of the
+        // default size, so this check is skipped if another size is set.
         if (IsOn("huge_pages") && _settings.ValueOf("huge_page_size") is null)
         {
             var pages = ParseLeadingNumber(readSetting("shared_memory_size_in_huge_pages"));
@@ -67,6 +68,7 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
     /// </summary>
     private string? FindUnwritableLog()
     {
+        // Only an absolute path is checked. A relative one lies in the data directory.
         if (!IsOn("logging_collector") || _settings.ValueOf("log_directory") is not ['/', ..] folder) return null;
         var existing = Directory.Exists(folder) ? folder : Path.GetDirectoryName(folder.TrimEnd('/')) ?? "/";
         try

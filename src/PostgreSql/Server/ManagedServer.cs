@@ -14,6 +14,10 @@ namespace Ocf.PostgreSql;
 /// writes them to a file and signals a reload, and a session shows that the server has loaded them. They are then "in
 /// force". A "limit" is a setting such as <c>max_connections</c>, which must be at least as high on a standby as it was
 /// on its primary; see <see cref="ServerLimits"/>.
+/// <para>
+/// The <see cref="Rule"/> says which standbys a commit waits for. Under <c>Never</c> no commit is acknowledged, and
+/// under <c>Alone</c> a commit waits for no standby. The "upstream" is the server from which a standby streams.
+/// </para>
 /// </remarks>
 internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyContext> context) : IDisposable
 {
@@ -31,7 +35,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private readonly Postmaster _postmaster = new(paths);
     private readonly Stopwatch _sinceReload = new();
 
-    /// <summary>Runs only while the server has shut down, and its postmaster is left for the archiver's sake.</summary>
+    /// <summary>
+    /// Runs only after a clean shutdown, while the postmaster is left alive so that its archiver can finish.
+    /// </summary>
     private readonly Stopwatch _sinceShutdown = new();
 
     /// <summary>The settings that are in the file; null before the first write, and after one that failed.</summary>
@@ -218,10 +224,10 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// </summary>
     public void Promote()
     {
-        const int userSignal = 10;
-        // Signal 10 is SIGUSR1, which makes the postmaster look for this file.
+        const int sigusr1 = 10;
+        // The signal makes the postmaster look for this file.
         File.WriteAllText(paths.InData("promote"), "");
-        _postmaster.Signal(userSignal);
+        _postmaster.Signal(sigusr1);
         SqlSession.Ping(_postmaster.Socket, Timeout);
         if (!Postmaster.WaitFor(HasEndedRecovery, context().ActionTimeout))
             throw new IOException($"the server does not end its recovery; see {paths.Log}");
@@ -275,12 +281,15 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     }
 
     /// <summary>
-    /// Whether the data of a rewind or a backup needs no more WAL than it has: the server is ready, or it has replayed
-    /// past the end of the backup and has all the WAL that it requires. This needs no session.
+    /// Whether the data from a rewind or a backup has become consistent. That is so if the server accepts connections,
+    /// or if it has replayed past the end of the backup and has all the WAL that it requires. This needs no session.
     /// </summary>
-    public bool IsConsistent() => IsReady()
-        || (!File.Exists(paths.InData("backup_label")) && !ControlFile.Read(paths).IsInBackup
-            && WalEnd.Find(paths) is not null);
+    public bool IsConsistent()
+    {
+        if (IsReady()) return true;
+        var isBackupUnfinished = File.Exists(paths.InData("backup_label")) || ControlFile.Read(paths).IsInBackup;
+        return !isBackupUnfinished && WalEnd.Find(paths) is not null;
+    }
 
     /// <summary>
     /// Restarts a standby with the higher limits that its primary has had. Returns false if no limit needs raising.
@@ -305,7 +314,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public bool TryApply()
     {
         var isNew = _written != DesiredSettings;
-        // Null means that there is no session to ask.
+        // This has three values: true, false, or null if there is no session to ask.
         var areSettingsShown = isNew ? false : ShowsSettings();
         // Reload at once if the settings have changed or were lost. Repeat a reload without effect only after a pause.
         var isReloadDue = isNew || _areSettingsInForce || _sinceReload.Elapsed > ReloadRetryInterval;

@@ -8,21 +8,23 @@ namespace Ocf.PostgreSql;
 internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> options)
 {
     /// <summary>
-    /// The configuration lines that all copies share. The lines implied by the parameter <c>pgbackrest</c> come last,
-    /// so that the server's messages give the right line numbers for <c>settings</c>.
+    /// The configuration lines that all copies share: the resource parameter <c>settings</c>, and the lines that
+    /// archiving with pgBackRest implies. The implied lines come last, so that the line numbers in the server's messages
+    /// match those of <c>settings</c>.
     /// </summary>
     public string Common
     {
         get
         {
             var current = options();
-            if (current.Stanza == "") return current.Settings;
+            var usesPgBackRest = current.Stanza != "";
+            if (!usesPgBackRest) return current.Settings;
             string[] implied = ["archive_mode = on", $"archive_command = {ServerSettings.Quote(ArchiveCommand)}"];
-            // An implied line is left out if the operator has set the same name.
-            var added = implied
-                .Where(line => !ServerSettings.ParseSettingNames(line)
-                .Intersect(ServerSettings.ParseSettingNames(current.Settings)).Any());
+            var added = implied.Where(line => !IsSetByOperator(line));
             return string.Join('\n', [current.Settings, .. added]);
+
+            bool IsSetByOperator(string line) => ServerSettings.ParseSettingNames(line)
+                .Intersect(ServerSettings.ParseSettingNames(current.Settings)).Any();
         }
     }
 
@@ -41,6 +43,7 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
     /// <summary>The file that the server is to read.</summary>
     public string UsableFile => Error != "" && IsSaved ? SavedFile : CurrentFile;
 
+    /// <summary>The file with the last settings that loaded.</summary>
     public string SavedFile => paths.InHome("last-good.conf");
 
     /// <summary>Writes the files that <see cref="UsableFile"/> may name.</summary>
@@ -67,18 +70,23 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
         }
     }
 
-    /// <summary>Checks the files by a session, which is cheaper, and saves their settings if they load.</summary>
+    /// <summary>
+    /// Checks the files with a query to the running server, which is cheaper than <see cref="Check"/>, and saves their
+    /// settings if they load.
+    /// </summary>
     public void Refresh(Func<string, List<string[]>> query)
     {
+        const int nameColumn = 0, settingColumn = 1, fileColumn = 2, errorColumn = 3;
         var rows = query("select name, setting, sourcefile, error from pg_file_settings order by seqno");
         // A setting that only waits for a restart has an error here too, so an error needs a real check.
-        if (Error != "" || rows.Exists(row => row[3] != "")) Check();
+        if (Error != "" || rows.Exists(row => row[errorColumn] != "")) Check();
         // Save nothing if a line could not be parsed, or if the server is running on the saved settings themselves.
-        if (Error != "" || rows.Exists(row => row[0] == "" || row[2] == SavedFile)) return;
+        if (Error != "" || rows.Exists(row => row[nameColumn] == "" || row[fileColumn] == SavedFile)) return;
+        // Leave out the agent's own settings, and those of ALTER SYSTEM.
         ServerFiles.WriteIfChanged(SavedFile, string.Concat(
             from row in rows
-            where row[2] != ServerSettings.GetFilePath(paths) && row[2] != paths.AutoConfig
-            select FormatLine(row[0], row[1])));
+            where row[fileColumn] != ServerSettings.GetFilePath(paths) && row[fileColumn] != paths.AutoConfig
+            select FormatLine(row[nameColumn], row[settingColumn])));
     }
 
     public static string FormatLine(string name, string value) =>

@@ -43,7 +43,9 @@ internal sealed class Postmaster(ServerPaths paths)
     /// <summary>Whether the eighth line of the PID file says that the server accepts connections.</summary>
     public bool IsReady => PidFileLines is [_, _, _, _, _, _, _, "ready", ..];
 
-    /// <summary>The path of the server's Unix socket, from the port and the folder in the PID file.</summary>
+    /// <summary>
+    /// The path of the server's Unix socket. The PID file has the port in its fourth line, and the folder in its fifth.
+    /// </summary>
     public string Socket => PidFileLines is [_, _, _, var port, not "" and var folder, ..]
         ? Path.Combine(paths.Data, folder, $".s.PGSQL.{port}")
         : throw new IOException("the server has no Unix socket: set unix_socket_directories");
@@ -54,10 +56,10 @@ internal sealed class Postmaster(ServerPaths paths)
         get
         {
             var lines = ReadTail(paths.Log);
-            // With logging_collector, the server's last line here says that it logs elsewhere from then on. The file
-            // current_logfiles names that place, in a line such as "stderr log/postgresql.log". Lines with " ocf: "
-            // are the agent's own.
+            // Lines with " ocf: " are the agent's own.
             var lastServerLine = Array.FindLast(lines, each => !each.Contains(" ocf: "));
+            // With logging_collector, the server's last line here says that it logs elsewhere from then on. The file
+            // current_logfiles names that place, in a line such as "stderr log/postgresql.log".
             if (lastServerLine is not null && lastServerLine.Contains("Future log output"))
             {
                 var destination = ServerFiles.ReadIfAccessible(paths.InData("current_logfiles")).Split('\n')[0];
@@ -80,6 +82,7 @@ internal sealed class Postmaster(ServerPaths paths)
         var launch = new ServerPrograms(paths).CreateLaunch(["postgres", .. arguments]);
         var output = GetDescriptorNumber(log);
         var id = Spawn.StartDetached(launch, GetDescriptorNumber(devNull), output, output);
+        // A negative result is the negated error number.
         if (id < 0) throw new IOException($"{launch.Path} cannot be run: {Marshal.GetPInvokeErrorMessage(-id)}");
         WaitFor(() => ProcessEntry.Find(id) is null || Id == id, TimeSpan.MaxValue);
         return id;
@@ -204,7 +207,8 @@ internal sealed class Postmaster(ServerPaths paths)
     {
         if (!File.Exists(file)) return [""];
         using var log = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        log.Position = Math.Max(0, log.Length - 4000);
+        const int tailBytes = 4000;
+        log.Position = Math.Max(0, log.Length - tailBytes);
         return new StreamReader(log).ReadToEnd().TrimEnd().Split('\n');
     }
 
@@ -218,6 +222,7 @@ internal sealed class Postmaster(ServerPaths paths)
         while (!condition())
         {
             if (watch.Elapsed >= timeout) return false;
+            // Sleep for a twentieth of the time waited so far, but from 3 to 200 ms.
             Thread.Sleep((int)Math.Clamp(watch.ElapsedMilliseconds / 20, 3, 200));
         }
 

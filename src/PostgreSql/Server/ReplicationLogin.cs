@@ -23,8 +23,8 @@ internal sealed class ReplicationLogin(string password)
 
     /// <summary>
     /// Returns the connection string for another copy. Its timeouts make both ends give up on a machine that has lost
-    /// power. Otherwise a WAL sender that is terminated because of its slot would wait 15 minutes to send its last
-    /// message, and block all checkpoints.
+    /// power. Otherwise, when the primary terminates the WAL sender of such a machine to free its replication slot, the
+    /// sender would try for 15 minutes to send its last message, and block all checkpoints meanwhile.
     /// </summary>
     public static string ConnectionTo(CopyNode node, ServerOptions options, ServerPaths paths) =>
         $"host={string.Join(',', node.Addresses)} port={options.Port} user={Role} dbname=postgres gssencmode=disable "
@@ -76,6 +76,7 @@ internal sealed class ReplicationLogin(string password)
                 and has_function_privilege(oid, 'pg_switch_wal()', 'execute')
             from pg_authid where rolname = '{Role}'
             """);
+        // The first column is the stored verifier, and the second is true ("t") if all other attributes are right.
         if (found is [[var verifier, "t"]] && verifier == _verifier) return;
         if (isSuperuser) ServerLog.Write($"{Role} is a superuser during a rewind, as clients use all connections");
         query($"""

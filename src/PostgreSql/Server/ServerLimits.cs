@@ -62,11 +62,13 @@ internal static partial class ServerLimits
     /// </summary>
     public static void WriteNoteForBackups(ServerPaths paths, Func<string, List<string[]>> query)
     {
-        if (NotePattern().IsMatch(ServerFiles.Read(paths.AutoConfig))) return;
-        // The agent sets a limit either on the command line or in a file of its own folder.
+        var hasNote = NotePattern().IsMatch(ServerFiles.Read(paths.AutoConfig));
+        if (hasNote) return;
+        const int sourceColumn = 2, fileColumn = 3;
+        // The agent sets a limit either on the command line or in a file of its own folder. Keep the name and value.
         var chosen = query($"select name, setting, source, sourcefile from pg_settings where name in ({QuotedNames})")
-            .FindAll(row => row[2] == "command line" || Path.GetDirectoryName(row[3]) == paths.Home)
-            .ConvertAll(row => row[..2]);
+            .FindAll(row => row[sourceColumn] == "command line" || Path.GetDirectoryName(row[fileColumn]) == paths.Home)
+            .ConvertAll(row => row[..sourceColumn]);
         if (chosen is []) return;
         var settingLines = string.Concat(chosen.Select(FormatSettingLine));
         var markerLine = $"ocf.limits = '{string.Join(' ', chosen.Select(row => string.Join('=', row)))}'\n";
@@ -81,10 +83,13 @@ internal static partial class ServerLimits
     public static IEnumerable<(string Name, int Running, int Wanted)> Read(
         Func<string, List<string[]>> query, List<string[]> lines) =>
         from row in query($"select name, setting, boot_val from pg_settings where name in ({QuotedNames})")
+        let name = row[0]
         let running = ServerOptions.ParseNumber(row[1]) ?? 0
-        // The last line that sets the limit wins. Without one, the built-in default (boot_val) applies.
-        let configured = lines.FindLast(line => line[0] == row[0])?[1] ?? row[2]
-        select (row[0], running, ServerOptions.ParseNumber(configured) ?? running);
+        let builtInDefault = row[2]
+        // The last line that sets the limit wins.
+        let lastLine = lines.FindLast(line => line[0] == name)
+        let configured = lastLine?[1] ?? builtInDefault
+        select (name, running, ServerOptions.ParseNumber(configured) ?? running);
 
     /// <summary>Returns the limits that the note records, each as <c>name=value</c>.</summary>
     public static string[] ReadNotedLimits(ServerPaths paths) =>
@@ -97,6 +102,7 @@ internal static partial class ServerLimits
     public static void RemoveNote(ServerPaths paths)
     {
         if (NotePattern().Match(ServerFiles.Read(paths.AutoConfig)) is not { Success: true } note) return;
+        // Remove the line of each limit, and the marker line that lists them.
         var lines =
             note.Groups["limit"].Captures.Select(each => FormatSettingLine(each.Value.Split('='))).Append(note.Value);
         ServerFiles.Edit(paths.AutoConfig, text => lines.Aggregate(text, RemoveLastOccurrence));
