@@ -5,6 +5,10 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>Reads a CIB: Pacemaker's configuration of a cluster together with its state.</summary>
+/// <remarks>
+/// Each <see cref="CibElement"/> records which of its attributes and children have been read. Whatever remains unread
+/// at the end is reported as unsupported, unless <c>IgnoreAttributes</c> has named it.
+/// </remarks>
 public static class CibReader
 {
     /// <summary>The maximum length of a CIB, in characters.</summary>
@@ -84,7 +88,8 @@ public static class CibReader
         };
         var alerts =
             configuration?.Child("alerts")?.Children("alert").Select(each => CibAlert.Read(each, attributeReader));
-        return (input, new CibTree(root, attributeReader.Origins, ReadFencingLevels(configuration), [.. alerts ?? []]));
+        var tree = new CibTree(root, attributeReader.Origins, ReadFencingLevels(configuration), [.. alerts ?? []]);
+        return (input, tree);
     }
 
     private static List<CibFencingLevel> ReadFencingLevels(CibElement? configuration) =>

@@ -7,6 +7,10 @@ namespace Ocf.Pacemaker;
 /// Validates a CIB against the rules of Pacemaker's schema that the scheduler relies on, and against the size limits of
 /// a plan. A hand-edited file can break these rules, so each error gives the line.
 /// </summary>
+/// <remarks>
+/// Only the elements that <see cref="CibReader"/> has read (<c>IsRead</c>) are checked. <c>Peek</c> returns an
+/// attribute without marking it as read.
+/// </remarks>
 internal static class CibStructure
 {
     private const int MaxInstances = 4096;
@@ -67,9 +71,14 @@ internal static class CibStructure
     private static void CheckAttributes(CibElement element)
     {
         foreach (var (kind, name) in RequiredAttributes)
+        {
+            if (kind != element.Name) continue;
+
             // An element with an id-ref may take the attribute from the element that it refers to, which is its Target.
-            if (kind == element.Name && (element.Peek(name) ?? element.Target.Peek(name)) is null or "")
-                throw element.CreateException($"this {kind} has no '{name}'; add it");
+            var value = element.Peek(name) ?? element.Target.Peek(name);
+            if (string.IsNullOrEmpty(value)) throw element.CreateException($"this {kind} has no '{name}'; add it");
+        }
+
         // A clone gives its size in an nvpair, and a bundle in an attribute of its container element.
         var instanceCount = element.Peek("name") == "clone-max"
             ? element.Target.Peek("value")

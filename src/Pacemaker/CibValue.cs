@@ -7,8 +7,8 @@ using Ocf.Scenarios;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Strict parsers for CIB values. They parse as <see cref="Written"/> does, but return null for invalid text instead of
-/// guessing.
+/// Strict parsers for CIB values. They use the lenient parsers of <see cref="Written"/>, which guess a value for
+/// invalid text, but validate the text first and return null if it is invalid.
 /// </summary>
 internal static partial class CibValue
 {

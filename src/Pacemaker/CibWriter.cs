@@ -38,12 +38,13 @@ public sealed class CibWriter
         var writer = new CibWriter();
         writer._reservedIds
             .UnionWith(cluster.Alerts.Select(each => each.Id).Concat(input.Resources.SelectMany(CollectIds)));
+
         // The fencing levels are numbered from 1 for each target node.
-        var levels =
-            cluster.Topology.GroupBy(level => level.Target).SelectMany(levelsOfNode => levelsOfNode.Select((level, i) =>
-                writer.CreateElement(
-                    "fencing-level", ("target", cluster.NameOf(level.Target)), ("index", i + 1),
-                    ("devices", string.Join(',', level.Devices.Select(device => device.Id))))));
+        var levels = cluster.Topology
+            .GroupBy(level => level.Target)
+            .SelectMany(levelsOfNode => levelsOfNode.Select((level, i) => writer.CreateElement(
+                "fencing-level", ("target", cluster.NameOf(level.Target)), ("index", i + 1),
+                ("devices", string.Join(',', level.Devices.Select(device => device.Id))))));
         var topology = cluster.Topology.Count == 0 ? null : new XElement("fencing-topology", levels);
         var alerts =
             cluster.Alerts.Count == 0 ? null : new XElement("alerts", cluster.Alerts.Select(writer.BuildAlert));
@@ -71,7 +72,7 @@ public sealed class CibWriter
         var tickets = input.Tickets.Count == 0 ? null : new XElement("tickets", ticketStates);
         var status = new XElement("status", input.Status.Select(BuildNodeState), tickets);
 
-        // The empty id removes the generated one.
+        // The root element must have no id. Passing an empty one removes the id that CreateElement generates.
         return CreateElement(
             "cib", ("id", ""), ("validate-with", "pacemaker-3.9"), ("admin_epoch", 0), ("epoch", 1), ("num_updates", 0),
             ("have-quorum", input.HasQuorum), configuration, status);
@@ -118,12 +119,12 @@ public sealed class CibWriter
 
     private XElement BuildConstraints(SchedulerInput input)
     {
-        // A location has either a node with a score and a role, or rules that carry their own.
+        // A location has either a node with a score and a role, or rules that each have their own score and role.
         var locations = input.Locations.Select(each => CreateElement(
             "rsc_location", ("rsc", each.Resources.Single()), ("node", each.Node),
             each.Node is null ? null : ("score", each.Score), each.Node is null ? null : ("role", each.Role),
             each.Discovery == LocationConstraint.Always ? null : ("resource-discovery", each.Discovery),
-            // In the CIB the role of such a location is an attribute of each rule.
+            // For a location with rules, the CIB has the role as an attribute of each rule.
             each.Rules.Select(rule => BuildRule(rule with { Role = each.Role }))));
         var colocations = input.Colocations.Select(each => CreateElement(
             "rsc_colocation", ("rsc", each.Dependent), ("rsc-role", each.DependentRole), ("with-rsc", each.Primary),
@@ -198,7 +199,10 @@ public sealed class CibWriter
     /// <summary>
     /// Creates an element with a generated id that no resource has. An id among the parts replaces the generated one.
     /// </summary>
-    /// <param name="parts">Children, and attributes as pairs. An attribute without a value is left out.</param>
+    /// <param name="parts">
+    /// Child elements, and attributes as pairs. A pair whose value is null, empty or <c>Role.Unknown</c> is left out.
+    /// To write an empty value, pass an <c>XAttribute</c>.
+    /// </param>
     private XElement CreateElement(string name, params object?[] parts)
     {
         do _lastIdNumber++;

@@ -32,11 +32,11 @@ internal static class ContainerReader
         // The agent's 'mount_points' lists the directories that are private to a replica.
         var replicaDirectories =
             storageMappings.Where(storageMapping => storageMapping["source-dir"] is null).Select(GetHostDirectory);
-        return new ContainerDefinition(
-            engine?.Name ?? "docker",
-            ReadCount("replicas", Math.Max(1, promotedMax)),
-            ReadCount("replicas-per-host", defaultValue: 1),
-            promotedMax, address, bundle.Child("primitive") is not null)
+        var engineName = engine?.Name ?? "docker";
+        var replicas = ReadCount("replicas", defaultValue: Math.Max(1, promotedMax));
+        var replicasPerHost = ReadCount("replicas-per-host", defaultValue: 1);
+        var hasPrimitive = bundle.Child("primitive") is not null;
+        return new ContainerDefinition(engineName, replicas, replicasPerHost, promotedMax, address, hasPrimitive)
         {
             Parameters = ToNonEmptyPairs(
                 ("image", engine?["image"]), ("allow_pull", "true"), ("run_opts", JoinNonNull(' ', options)),

@@ -10,7 +10,10 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class ExportedCluster
 {
-    /// <summary>Completes the input, and folds the instances of each unique clone into one clone if possible.</summary>
+    /// <summary>
+    /// Completes the input for export. Ocf keeps each instance of a unique clone as a separate resource, so this also
+    /// replaces those instances with one Pacemaker clone where possible.
+    /// </summary>
     /// <param name="cluster">The configuration that is exported.</param>
     /// <param name="input">Its description for the scheduler.</param>
     /// <param name="bundles">The ids of the clones that become Pacemaker bundles, in which replicas may differ.</param>
@@ -30,9 +33,11 @@ internal static class ExportedCluster
     /// </summary>
     public static SchedulerInput WithSeparateInstances(ClusterConfiguration cluster, SchedulerInput input)
     {
-        // With 'off' Pacemaker never reboots, whatever a device says. With 'reboot' each device decides.
+        // With stonith-action=off, Pacemaker never reboots a node, whatever a device says. With 'reboot', each device
+        // can still override the action.
         var action = CreateBlock([("stonith-action", cluster.Fencing.Any(each => each.Reboots) ? "reboot" : "off")]);
-        // Only the properties are needed, and listing the settings of thousands of resources takes long.
+        // Drop the resources before listing the settings. Only the properties are needed, and listing the settings of
+        // thousands of resources takes long.
         var withoutResources =
             cluster with { Groups = [], Locations = [], Colocations = [], Orders = [], Tickets = [] };
         // The properties of a cluster file have Pacemaker's names. The exceptions are left out or renamed here.

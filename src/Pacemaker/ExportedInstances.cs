@@ -10,9 +10,12 @@ namespace Ocf.Pacemaker;
 /// separate resources.
 /// </summary>
 /// <remarks>
-/// In Ocf each instance, such as <c>web-0</c> and <c>web-1</c>, is a group with constraints of its own. To fold them is
-/// to replace them with <c>web-clone</c>, and each set of their equivalent constraints with one. An "order after any
-/// instance" waits for one of the instances. It has two resource sets, of which the first lists all instances.
+/// In Ocf each instance, such as <c>web-0</c> and <c>web-1</c>, is a group with constraints of its own. To "fold" the
+/// instances is to replace them with <c>web-clone</c>, and to replace their equivalent constraints with one constraint.
+/// <para>
+/// A resource can be ordered after the instances in two ways. An order "after any instance" has two resource sets, of
+/// which the first lists all instances. An order "after all instances" consists of one plain order for each instance.
+/// </para>
 /// </remarks>
 /// <param name="cluster">The configuration that is exported.</param>
 /// <param name="clone">The clone whose instances are folded.</param>
@@ -36,15 +39,12 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     /// </summary>
     public SchedulerInput FoldInto(SchedulerInput input)
     {
-        // Skip the instances' orders that have no id. They are generated from 'ordered', or from an order after any
-        // instance.
+        // Omit the orders of instances that have no id. Ocf has generated them for its own scheduler, from the option
+        // 'ordered' or from an order after any instance.
         var orders = input.Orders.Where(each => each.Id != "" || !IsInstance(each.Then)).ToList();
-        var ordersAfterAnyInstance =
-            orders.FindAll(each => each.Sets is [var firstSet, _] && firstSet.Resources.Count == clone.Max
-            && firstSet.Resources.All(IsInstance));
-        // A plain mandatory order after an instance is one of those by which a dependent waits for all instances.
-        var hasOrderAfterAll = orders.Exists(each =>
-            each is { Kind: OrderKind.Mandatory, FirstAction: "start", Sets: [] } && IsInstance(each.First));
+        var ordersAfterAnyInstance = orders.FindAll(IsOrderAfterAnyInstance);
+        var hasOrderAfterAll = orders.Exists(IsPartOfOrderAfterAllInstances);
+
         // A clone has one clone-min, so its dependents cannot wait for all instances and for any instance at once.
         _instancesDiffer |= hasOrderAfterAll && ordersAfterAnyInstance.Count > 0;
 
@@ -95,6 +95,13 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
         };
     }
 
+    private bool IsOrderAfterAnyInstance(OrderConstraint order) =>
+        order.Sets is [var firstSet, _] && firstSet.Resources.Count == clone.Max && firstSet.Resources.All(IsInstance);
+
+    private bool IsPartOfOrderAfterAllInstances(OrderConstraint order) =>
+        order is { Kind: OrderKind.Mandatory, FirstAction: "start", Sets: [] } && IsInstance(order.First);
+
+    /// <summary>Whether the id is that of an instance other than the first.</summary>
     private bool IsLaterInstance(string id) => _instances.Skip(1).Any(later => later.Id == id);
 
     /// <summary>Whether the id is that of an instance, or of a resource in one.</summary>

@@ -12,8 +12,8 @@ namespace Ocf.Pacemaker;
 internal static partial class CrmConstraints
 {
     /// <summary>
-    /// The word that marks two resources as a set. In a colocation, the order of a set is the reverse of a plain
-    /// pair's.
+    /// The word that makes the crm shell treat just two resources as a set. This matters in a colocation, because
+    /// <c>a b</c> means that a follows b if it is a plain pair, but that b follows a if it is a set.
     /// </summary>
     private const string SetMark = "_rsc_set_";
 
@@ -98,14 +98,18 @@ internal static partial class CrmConstraints
         if (resourceWords.Count < resourceAttributes.Length) throw words.Expected("a resource");
         var usesSets = resourceWords.Count > resourceAttributes.Length
             || resourceWords.Any(word => word.IsPair || word.Is("(", "[", ")", "]", SetMark));
-        if (usesSets) AddSets(constraint, resourceWords, qualifier);
-        else
-            foreach (var (attribute, word) in resourceAttributes.Zip(resourceWords))
-            {
-                var (id, value) = SplitQualifier(word, qualifier);
-                constraint.SetAttributeValue(attribute, id);
-                constraint.SetAttributeValue($"{attribute}-{qualifier}", value);
-            }
+        if (usesSets)
+        {
+            AddSets(constraint, resourceWords, qualifier);
+            return constraint;
+        }
+
+        foreach (var (attribute, word) in resourceAttributes.Zip(resourceWords))
+        {
+            var (id, value) = SplitQualifier(word, qualifier);
+            constraint.SetAttributeValue(attribute, id);
+            constraint.SetAttributeValue($"{attribute}-{qualifier}", value);
+        }
 
         return constraint;
     }
@@ -146,12 +150,13 @@ internal static partial class CrmConstraints
         var set = default(XElement);
         foreach (var word in resourceWords.Where(each => !each.Is(SetMark)))
         {
+            var isMatchingClosingBracket = (openBracket?.Text, word.Text) is ("(", ")") or ("[", "]");
             if (word.Is("(", "[") && openBracket is null)
             {
                 openBracket = word;
                 set = null;
             }
-            else if (set is not null && (openBracket?.Text, word.Text) is ("(", ")") or ("[", "]"))
+            else if (set is not null && isMatchingClosingBracket)
             {
                 // The word closes the open bracket, and with it a set that has at least one resource.
                 openBracket = null;
@@ -167,7 +172,7 @@ internal static partial class CrmConstraints
             else
             {
                 var (id, value) = SplitQualifier(word, qualifier);
-                // The value is the resource's role or action. All resources of a set have the same one.
+                // All resources of a set have the same role or action, so a different one begins a new set.
                 if (set is null || set.Attribute(qualifier)?.Value != value)
                 {
                     set = word.Element(

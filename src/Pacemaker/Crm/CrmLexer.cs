@@ -63,7 +63,8 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
             _position += blankCount;
             // '#' begins a comment only before a blank or the end of the line, so that #uname stays a word.
             var isAtComment = RestOfLine is ['#'] or ['#', ' ' or '\t', ..];
-            if (RestOfLine.IsEmpty || isAtComment || IsAtContinuation) return RestOfLine.TrimEnd() is [.., '\\'];
+            var hasNoMoreWords = RestOfLine.IsEmpty || isAtComment || IsAtContinuation;
+            if (hasNoMoreWords) return RestOfLine.TrimEnd() is [.., '\\'];
             var isXmlStatement = words is [{ Text: "xml" }, ..];
             words.Add(isXmlStatement ? ReadRestOfLine() : ReadWord());
         }
@@ -74,7 +75,8 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     {
         var word = new CibWord(
             RestOfLine.TrimEnd().TrimEnd('\\').ToString(), _lineIndex + firstLine, _position + 1, UnquotedLength: 0);
-        // Advance by at least one character, so that a rest of only backslashes cannot cause an endless loop.
+        // Advance by at least one character. The word is empty if only backslashes remain, and the caller would then
+        // loop forever.
         _position += Math.Max(1, word.Text.Length);
         return word;
     }
@@ -119,6 +121,7 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
         {
             if (IsAtContinuation && _lineIndex + 1 < _lines.Length)
             {
+                // A backslash at the end of the line continues the quoted text on the next line.
                 _lineIndex++;
                 _position = 0;
                 continue;

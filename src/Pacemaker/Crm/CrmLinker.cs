@@ -6,6 +6,10 @@ namespace Ocf.Pacemaker;
 /// Resolves the references between crm shell statements, which may come in any order. It moves resources into their
 /// containers, assigns ids and resolves <c>id-ref</c> attributes.
 /// </summary>
+/// <remarks>
+/// A "pair" is an <c>nvpair</c> element, and a "set" is an element that contains pairs. <c>CibWord.SourceOf</c> returns
+/// the word of the text from which an element was parsed, so that errors can give its position.
+/// </remarks>
 internal static class CrmLinker
 {
     /// <summary>How many characters of its owner's id a generated id may repeat.</summary>
@@ -50,8 +54,10 @@ internal static class CrmLinker
             if (member.Parent is { } currentContainer)
                 throw word.Fault($"'{id}' is part of '{IdOf(currentContainer)}' already");
             // Any container may hold a primitive, and a clone (formerly "master") may also hold a group.
-            var isAllowed = (containerKind, $"{member.Name}")
-                is (not "primitive", "primitive") or ("clone" or "master", "group");
+            var memberKind = $"{member.Name}";
+            var isPrimitiveInContainer = memberKind == "primitive" && containerKind != "primitive";
+            var isGroupInClone = memberKind == "group" && containerKind is "clone" or "master";
+            var isAllowed = isPrimitiveInContainer || isGroupInClone;
             if (!isAllowed) throw word.Fault($"a {containerKind} cannot contain the {member.Name} '{id}'");
             reference.ReplaceWith(member);
         }
@@ -113,8 +119,8 @@ internal static class CrmLinker
     }
 
     /// <summary>
-    /// Resolves each <c>id-ref</c>. It may name the element itself, the resource that contains it, or a pair whose name
-    /// is unique.
+    /// Resolves each <c>id-ref</c>. Its value may be the id of the target, the id of the target's parent (such as a
+    /// resource), or the name of a pair if only one pair has that name.
     /// </summary>
     private static void ResolveReferences(XElement configuration)
     {

@@ -103,17 +103,24 @@ internal sealed class CrmParser
     /// </summary>
     private static XElement ParseXml(CibStatement words)
     {
+        // The lexer returns each line of an xml statement as one word.
         var lines = new List<CibWord> { words.Take("an XML element") };
         while (words.TakeIf(_ => true) is { } line) lines.Add(line);
         var text = string.Join('\n', lines.Select(line => line.Text));
         try
         {
+            // Validate the XML in a first pass, before a tree is built from it.
             using (var check = OpenReader())
+            {
                 while (check.Read())
+                {
                     if (check.Depth > MaxXmlDepth)
                         throw lines[0].Fault($"this XML is nested deeper than {MaxXmlDepth} levels");
-                    else if (check.NodeType is not (XmlNodeType.Element or XmlNodeType.EndElement))
+                    if (check.NodeType is not (XmlNodeType.Element or XmlNodeType.EndElement))
                         throw lines[0].Fault("this XML has text between its elements; remove it");
+                }
+            }
+
             using var reader = OpenReader();
             var root = XElement.Load(reader, LoadOptions.SetLineInfo);
             // Each element remembers its source line, for error messages.
@@ -130,6 +137,10 @@ internal sealed class CrmParser
             new StringReader(text), new XmlReaderSettings { IgnoreComments = true, IgnoreWhitespace = true });
     }
 
+    /// <summary>
+    /// Adds an element to a section, which is created if needed. If the section already has an element with that id,
+    /// the new one is merged into it, replaces it, or is an error.
+    /// </summary>
     private void AddToSection(string sectionName, XElement element, bool mayRedefine)
     {
         var word = CibWord.SourceOf(element);
@@ -140,6 +151,7 @@ internal sealed class CrmParser
             _configuration.Add(section);
         }
 
+        // An element without an id, or with a new id, is simply appended.
         if (element.Attribute("id")?.Value is not { } id || _elementsById.TryAdd((sectionName, id), element))
         {
             section.Add(element);
@@ -147,6 +159,8 @@ internal sealed class CrmParser
         }
 
         var existing = _elementsById[(sectionName, id)];
+
+        // Only sets of options or defaults are merged, and only if the later set has no score or rule.
         var isMergeable = sectionName is "crm_config" or "rsc_defaults" or "op_defaults"
             && element.Attribute("score") is null && element.Element("rule") is null;
         if (isMergeable) MergeSet(existing, element);

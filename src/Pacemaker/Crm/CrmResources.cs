@@ -3,6 +3,11 @@ using System.Xml.Linq;
 namespace Ocf.Pacemaker;
 
 /// <summary>Parses the crm shell's resource statements into CIB elements.</summary>
+/// <remarks>
+/// A statement is consumed word by word. Each <c>Take…</c> method consumes the next word if it fits. Otherwise it
+/// returns null or, if it was given a description of what is expected, throws. A "pair" has the form
+/// <c>NAME=VALUE</c>. <c>word.Element(…)</c> creates an XML element that remembers the word, for error messages.
+/// </remarks>
 internal static class CrmResources
 {
     /// <summary>
@@ -49,6 +54,7 @@ internal static class CrmResources
         return words.ParseLists(container, "meta", "params", "utilization");
     }
 
+    /// <summary>Parses a <c>bundle</c> statement, whose clauses may come in any order.</summary>
     public static XElement ParseBundle(CibStatement words)
     {
         var bundle = words.BeginElement("bundle");
@@ -123,9 +129,12 @@ internal static class CrmResources
     {
         (string, string?)[] attributes = agent.Text.Split(':', StringSplitOptions.RemoveEmptyEntries) switch
         {
+            // @TEMPLATE
             [['@', .. var template]] => [("template", template)],
+            // TYPE or ocf:TYPE
             ([_] or ["ocf", _]) and var parts => [("class", "ocf"), ("provider", "heartbeat"), ("type", parts[^1])],
             ["ocf", var provider, var type] => [("class", "ocf"), ("provider", provider), ("type", type)],
+            // CLASS:TYPE, where the type may itself contain colons
             [not "ocf" and var standard, .. var type] => [("class", standard), ("type", string.Join(':', type))],
             _ => throw agent.Fault($"{agent.DisplayText} is not an agent; write CLASS:TYPE or ocf:PROVIDER:TYPE"),
         };

@@ -72,9 +72,12 @@ internal static class CrmRules
         var comparison = words.TakeIf(IsComparison)?.Text.Split(':')
             ?? throw words.Expected("lt, gt, lte, gte, eq or ne");
         var value = words.Take("a value").Text;
+
         // A value of the form param{NAME} or meta{NAME} refers to a parameter or meta-attribute of the resource.
         var source = value.Split('{') is [("param" or "meta") and var prefix, [.., '}']] ? prefix : null;
         var operand = source is null ? value : value[(source.Length + 1)..^1]; // The NAME between the braces.
+
+        // The comparison is [OPERATOR] or [TYPE, OPERATOR].
         var valueType = comparison is [var type, _] ? type : null;
         return first.Element(
             "expression", ("operation", comparison[^1]), ("attribute", first.Text), ("type", valueType),
@@ -97,6 +100,7 @@ internal static class CrmRules
         var date = keyword.Element("date_expression", ("operation", operation));
         if (operation is "lt" or "gt")
         {
+            // "Before a date" is a range with only an end, and "after a date" a range with only a start.
             date.SetAttributeValue(operation == "lt" ? "end" : "start", words.Take("a date").Value);
             return date;
         }

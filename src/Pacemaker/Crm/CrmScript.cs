@@ -21,8 +21,9 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     private Queue<CrmSessionCommand> _sessionCommands = [];
 
     /// <summary>
-    /// Whether the text should be read as a shell script. A terminal transcript that has only crm commands is not. It
-    /// is read as plain crm text, which tolerates lost backslashes and treats every mistake as an error.
+    /// Whether the text should be read as a shell script. A terminal transcript that has only crm commands does not
+    /// count as a script. It is read as plain crm text instead, whose reader tolerates lost backslashes and treats
+    /// every mistake as an error.
     /// </summary>
     public static bool Recognizes(string text) =>
         (HasCommand(text) && ShellSyntaxPattern().IsMatch(text)) || CrmSession.Recognizes(text)
@@ -102,6 +103,8 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         var isConfigure = arguments is [var level, ..] && ConfigurePattern().IsMatch(level.Text);
         var words = isConfigure ? arguments[1..] : arguments;
         var input = FindStatementText(words, isConfigure, hereDocument);
+
+        // Without such a text, the arguments themselves are the statement.
         if (input is null) return words is [_, ..] && TryApply(new CibStatement(words), isConfigure);
         var hasChanged = false;
         // The statements keep the lines that they have in the script.
@@ -133,13 +136,16 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// Applies one statement, and returns whether it changed the configuration. <paramref name="isConfigure"/> says
     /// whether it was given at the level <c>configure</c>. A change at another level is reported as unsupported.
     /// </summary>
-    private bool TryApply(CibStatement words, bool isConfigure, bool mayRedefine = false) =>
-        !LeavesConfigurationUnchanged(words) && TryRead(words.Keyword, () =>
+    private bool TryApply(CibStatement words, bool isConfigure, bool mayRedefine = false)
+    {
+        if (LeavesConfigurationUnchanged(words)) return false;
+        return TryRead(words.Keyword, () =>
         {
-            if (!isConfigure || words.Keyword.Is("delete", "erase", "edit", "load", "rename", "set"))
-                throw words.Keyword.Fault(UnsupportedCommandMessage);
+            var isUnsupported = !isConfigure || words.Keyword.Is("delete", "erase", "edit", "load", "rename", "set");
+            if (isUnsupported) throw words.Keyword.Fault(UnsupportedCommandMessage);
             parser.Apply(words, mayRedefine);
         });
+    }
 
     /// <summary>
     /// Runs the reader of one command, and returns whether it succeeded. A mistake is a warning and not an error,
@@ -154,6 +160,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         }
         catch (CibFault fault)
         {
+            // The levels "cluster" and "corosync" configure membership, so skipping their commands may affect quorum.
             var impact = command.Is("cluster", "corosync") ? ImportImpact.Quorum : ImportImpact.Placement;
             AddRemark(command, impact, $"this command is left out: {fault.Problem}");
             HasLeftOut = true;

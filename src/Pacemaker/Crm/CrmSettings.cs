@@ -21,9 +21,11 @@ internal static class CrmSettings
         var nameAndType = word.Text.Split(':', 2);
         if (nameAndType is [_, not ("normal" or "member" or "ping" or "remote")])
             throw word.Fault("write a node as 'ID: NAME' or 'NAME:remote'");
+
+        // "normal" is the default type, so it is omitted.
+        var type = nameAndType is [_, not "normal"] ? nameAndType[1] : null;
         var node = words.Keyword.Element(
-            "node", ("id", id ?? nameAndType[0]), ("uname", nameAndType[0]),
-            ("type", nameAndType is [_, not "normal"] ? nameAndType[1] : null));
+            "node", ("id", id ?? nameAndType[0]), ("uname", nameAndType[0]), ("type", type));
         return words.ParseLists(node, "attributes", "utilization");
     }
 

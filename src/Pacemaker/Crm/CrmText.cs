@@ -19,14 +19,23 @@ internal static partial class CrmText
         var parser = new CrmParser();
         var remarks = new List<ImportRemark>();
         var script = new CrmScript(parser, remarks);
-        if (CrmScript.Recognizes(text)) script.Read(text);
-        else foreach (var words in new CrmLexer(text).Read()) parser.Apply(words);
+        if (CrmScript.Recognizes(text))
+        {
+            script.Read(text);
+        }
+        else
+        {
+            foreach (var words in new CrmLexer(text).Read()) parser.Apply(words);
+        }
+
         var configuration = parser.Configuration;
-        // A text that lists no cluster nodes is only a fragment of a configuration.
+
+        // A text that lists no cluster nodes is only a fragment of a configuration. Unless corosync.conf supplies the
+        // nodes, some are assumed.
         var isFragment =
             configuration.GetOrAddChild("nodes").Elements().All(node => node.AttributeText("type") == "remote");
-        if (isFragment && corosync?.Nodes.Any() != true)
-            remarks.AddRange(AssumedNodes.AddTo(configuration, corosync: null));
+        var needsAssumedNodes = isFragment && (corosync is null || !corosync.Nodes.Any());
+        if (needsAssumedNodes) remarks.AddRange(AssumedNodes.AddTo(configuration, corosync: null));
         CrmLinker.Link(configuration);
         // A name without a value is legal and has no effect, but may be a misspelt keyword.
         remarks.AddRange(
@@ -37,7 +46,9 @@ internal static partial class CrmText
             {
                 Impact = ImportImpact.Operation,
             });
-        // Only a crm command may have added a monitor that the text does not show.
+
+        // If the text calls crm, that call may have added a default monitor which the text does not show. So a missing
+        // monitor is reported as an assumption, and the usual check for it is skipped (SkippedChecks below).
         var unmonitored = CrmScript.HasCommand(text) ? FindPrimitivesWithoutMonitor(configuration) : [];
         remarks.AddRange(unmonitored.Select(word => new ImportRemark(File: "", word.Line, AssumedNoMonitorMessage)
         {

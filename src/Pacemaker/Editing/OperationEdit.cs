@@ -34,7 +34,11 @@ internal enum OperationChange
 /// converts the entry's settings to operations, merges the command's operations into them, imports the result, and
 /// writes back only the keys that the command mentions or that have changed.
 /// </para>
-/// <para>A "primitive" is the CIB element of a single resource, in the draft on which the command has run.</para>
+/// <para>
+/// The command has run on a "draft", which is a copy of the file's resources as CIB elements. A "primitive" is the
+/// draft's element for a single resource. <c>Put</c> returns a mapping with a key set, or removed if the value is null
+/// or empty.
+/// </para>
 /// </remarks>
 /// <param name="file">The cluster file before the command.</param>
 /// <param name="change">How the command's operations combine with the existing ones.</param>
@@ -58,15 +62,16 @@ internal sealed class OperationEdit(
     /// <exception cref="CibFault">An operation is wrong, or Ocf cannot obey it.</exception>
     public YamlMapping Apply(XElement primitive, YamlMapping entry)
     {
-        // Operations that the pcs reader generated itself are not part of the command.
+        // The pcs reader annotates what it has generated itself with CibText.Guess. That is not part of the command.
         var commandOperations = primitive.GetOrAddChild("operations").Elements()
             .Where(each => !each.Annotations<object>().Contains(CibText.Guess)).ToList();
         commandOperations.ForEach(CheckAction);
         var isNew = change == OperationChange.Create;
         var defaults =
             ResourceOptions.GetDefaultsForAgent(entry.TextOf("agent")) with { Id = primitive.AttributeText("id") };
-        // There are three versions of the resource: as the file has it, with the agent's advised timeouts added
-        // ('previous'), and with the command's operations applied to that ('updated').
+
+        // There are three versions of the resource. 'inFile' is what the file has. 'previous' adds the agent's advised
+        // timeouts to 'inFile'. 'updated' applies the command's operations to 'previous'.
         var inFile = isNew ? defaults : ReadResource(primitive.AttributeText("id"));
         var previous = WithAdvisedTimeouts(inFile, primitive);
         // Read these two before Merge, which fills in omitted attributes and removes on-fail.
@@ -182,14 +187,17 @@ internal sealed class OperationEdit(
         return mentionedKeys;
     }
 
-    /// <summary>Applies the agent's advised timeouts. That of a migration applies only with allow-migrate.</summary>
+    /// <summary>
+    /// Applies the timeouts that the agent advises. The migration timeout applies only if the resource has
+    /// <c>allow-migrate</c>.
+    /// </summary>
     private Resource WithAdvisedTimeouts(Resource resource, XElement primitive)
     {
         var allowsMigration = primitive.Elements(FileDraft.MetaSetName).Elements()
             .Any(each => each.AttributeText("name") == "allow-migrate"
                 && CibValue.ParseBoolean(each.AttributeText("value")) == true);
-        foreach (var (name, timeout) in advisedTimeouts.Where(
-            each => allowsMigration || each.Option != "migrate-timeout"))
+        var applicableTimeouts = advisedTimeouts.Where(each => allowsMigration || each.Option != "migrate-timeout");
+        foreach (var (name, timeout) in applicableTimeouts)
             resource = ResourceOptions.Operations.Options.First(each => each.Name == name).WithValue(resource, timeout);
         return resource;
     }
@@ -268,8 +276,8 @@ internal sealed class OperationEdit(
     }
 
     /// <summary>
-    /// Runs the operations through the import, and returns the resulting resource. A later command may make the
-    /// resource promotable, so no operation is dropped as unused.
+    /// Converts the operations to timeouts and monitors with <see cref="OperationImport"/>, and returns the resulting
+    /// resource.
     /// </summary>
     private Resource ImportOperations(Resource resource, List<XElement> operations)
     {
@@ -279,7 +287,9 @@ internal sealed class OperationEdit(
             "primitive", new XAttribute("id", resource.Id), new XAttribute("class", "ocf"),
             new XAttribute("provider", "heartbeat"), new XAttribute("type", "Dummy"),
             new XElement("operations", operations)));
-        // The remarks of the import name an operation by its id.
+
+        // The remarks of the import name an operation by its id, so give the operations readable ids. If several would
+        // get the same id, only the first gets it, and AddIds numbers the others.
         foreach (var sameId in operations.GroupBy(
             each => $"{each.AttributeText("name")}-interval-{each.AttributeText("interval")}"))
             if (sameId.First().Attribute("id") is null)
@@ -287,6 +297,9 @@ internal sealed class OperationEdit(
         CrmLinker.AddIds(configuration);
         var (input, tree) = CibReader.ReadTree(Serialise(configuration), now: 1);
         var ledger = new ImportLedger(file: "", tree);
+
+        // Import as if the resource could migrate, be promoted and get notifications. Otherwise the import would drop
+        // the operations for those features as unused, although a later command may enable them.
         var withAllFeatures = resource with
         {
             Agent = "",
@@ -388,6 +401,8 @@ internal sealed class OperationEdit(
     {
         var groups = ClusterFileReader.Read(
             Encoding.UTF8.GetBytes(YamlWriter.Write(file)), fileName: "").Value?.Cluster.Groups;
+
+        // The instances of a unique clone are generated, so search the pattern from which they were made.
         var members = groups?.SelectMany(group => (group.Instance?.Owner.Pattern ?? group).Members);
         return members?.FirstOrDefault(each => each.Id == id)
             ?? throw new CibFault(line: 1, column: 1, "the cluster file has errors; see 'ocf config check'");

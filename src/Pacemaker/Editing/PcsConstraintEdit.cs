@@ -59,8 +59,8 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         ClusterFileReader.Read(Encoding.UTF8.GetBytes(YamlWriter.Write(file)), fileName: "").Value is not null;
 
     /// <summary>
-    /// Adds to the draft what the import needs besides the resources, and returns the configuration. A tag is
-    /// represented by a resource of the same name.
+    /// Completes the draft, which is a copy of the file's resources as CIB elements, so that it can be imported. Adds
+    /// the nodes, and a dummy resource for each tag. Returns the draft's <c>configuration</c> element.
     /// </summary>
     private static XElement PrepareForImport(PcsDraft draft, YamlMapping file)
     {
@@ -98,7 +98,8 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         try
         {
             var configuration = PrepareForImport(draft.Pcs, file);
-            // Remarks that the import makes even before the command has run are not about the command.
+
+            // Import once before the command has run, so that the remarks which the command causes can be told apart.
             var earlierRemarks = Import(configuration).Remarks.Select(each => each.What).ToHashSet();
             draft.Apply("constraint", (words, _) => new PcsConstraintCommands(words, draft.Pcs).Apply());
             var references =
@@ -107,6 +108,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
                 return ResourceTree.CreateUnknownResourceFault(file, unknown.Value);
             var imported = Import(configuration);
             foreach (var remark in imported.Remarks.Where(each => !earlierRemarks.Contains(each.What)))
+                // A remark that is more than cosmetic means that Ocf cannot express the constraint.
             {
                 if (remark.Impact != ImportImpact.Cosmetic)
                     return EditFault.Misread(remark.What.Replace("is left out", "cannot be added"));
@@ -138,13 +140,14 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
             if (ConstraintTree.Add(ref file, score.Split(' ')) is { } fault)
                 return fault;
         var requested = imported.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToList();
-        if (requested is []) return scores is [] ? EditFault.Misread("this constrains nothing; check the sets") : null;
+        if (requested is [] && scores is []) return EditFault.Misread("this constrains nothing; check the sets");
+        if (requested is []) return null;
         var existingByName = file.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToLookup(ConstraintTree.FormatName);
         // Skip the constraints that the file already has with the same settings.
         var added = requested.FindAll(each => !existingByName[ConstraintTree.FormatName(each)].Any(each.ContentEquals));
-        // If one of the others has the name of an existing constraint, their settings differ, which is an error.
+        // If a remaining constraint has the name of an existing one, their settings differ, which is an error.
         var conflict = added.Find(each => existingByName.Contains(ConstraintTree.FormatName(each)));
-        // It is also an error if all of them exist already, unless that is tolerated.
+        // It is also an error if all requested constraints exist already, unless MayExist tolerates that.
         if (added is [] && !MayExist) conflict = requested[0];
         if (conflict is not null)
             return new(EditFaultKind.Exists, $"there is a constraint '{ConstraintTree.FormatName(conflict)}' already");

@@ -9,6 +9,7 @@ namespace Ocf.Pacemaker;
 /// The draft holds the resources as CIB elements, in which a clone is an element around its resource. In the file, each
 /// top-level resource or group is one entry under <c>resources</c>, and a clone is only a <c>clone</c> key of that
 /// entry. <c>Put</c> returns a mapping with a key set, or with the key removed if the value is null or empty.
+/// <c>draft.OriginOf</c> returns the entry from which an element was copied, or null if the command created it.
 /// </remarks>
 /// <param name="file">The cluster file before the command.</param>
 /// <param name="draft">The draft after the command.</param>
@@ -91,7 +92,9 @@ internal sealed class ResourceWriteBack(
         // The element is a 'clone', or a 'master', which is the older form of a promotable clone.
         var inner = element.Elements().Single(IsResource);
         var id = inner.AttributeText("id");
-        if (element.AttributeText("id") != $"{id}-{element.Name}" && element.AttributeText("id") != $"{id}-clone")
+        var hasStandardId =
+            element.AttributeText("id") == $"{id}-{element.Name}" || element.AttributeText("id") == $"{id}-clone";
+        if (!hasStandardId)
             throw CibWord.SourceOf(element).Fault(
                 $"a clone has no id of its own; leave '{element.AttributeText("id")}' out, and call the clone {id} or "
                 + $"{id}-clone");

@@ -9,6 +9,10 @@ namespace Ocf.Pacemaker;
 /// Exports a bundle that consists only of a container, as a Pacemaker bundle. This is the reverse of
 /// <see cref="ContainerReader"/>.
 /// </summary>
+/// <remarks>
+/// In Ocf a bundle is a unique clone, whose instances are generated from a pattern group. <c>engine</c> is the resource
+/// in that group that runs the container with podman or docker.
+/// </remarks>
 internal sealed partial class BundleExport
 {
     private readonly UniqueClone _bundle;
@@ -44,6 +48,7 @@ internal sealed partial class BundleExport
     /// </summary>
     public static List<BundleExport> FindExportable(ClusterConfiguration cluster) =>
     [
+        // Each unique clone has exactly one instance with the number 0, so each clone is visited once.
         .. from first in cluster.Groups.Select(each => each.Instance).OfType<CloneInstance>()
            where first is { Number: 0, Owner: { IsBundle: true, Pattern.Members.Count: 1 } }
            let engine = first.Owner.Pattern.Members[0]
@@ -75,7 +80,10 @@ internal sealed partial class BundleExport
                 each.Value = Id;
     }
 
-    /// <summary>Whether a container has an agent, id and parameters that a Pacemaker bundle can express.</summary>
+    /// <summary>
+    /// Whether a container has an agent, id and parameters that a Pacemaker bundle can express.
+    /// <c>Leftovers.Matches</c> tests a name against wildcard patterns that are separated by spaces.
+    /// </summary>
     private static bool IsExportableContainer(Resource engine, string bundleId) =>
         engine.Agent is "ocf:heartbeat:podman" or "ocf:heartbeat:docker"
         && engine.Id == $"{bundleId}-{engine.Agent.Split(':')[^1]}"

@@ -7,8 +7,9 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Exports a cluster as the configuration files of Pacemaker, Corosync and SBD. The export imports these files again
-/// and reports each difference, so a setting that it does not know cannot be lost silently.
+/// Exports a cluster as the configuration files of Pacemaker, Corosync and SBD. The export then imports these files
+/// again, and reports each difference from the original cluster. So a setting that the export does not handle cannot be
+/// lost silently.
 /// </summary>
 internal sealed class ClusterExport
 {
@@ -28,6 +29,8 @@ internal sealed class ClusterExport
         var cib = BuildCib(fencing);
         Corosync = CorosyncWriter.Write(cluster);
         Sbd = fencing.BuildSbdFile();
+
+        // Import the three files again. They have no file names.
         var reimported = ImportedCluster.Read(("", cib.ToString()), ("", Corosync), ("", Sbd ?? "")).Cluster;
         _warnings.AddRange(ExportLosses.Compare(cluster, reimported));
         ids.RenameResources(cib);
@@ -75,7 +78,7 @@ internal sealed class ClusterExport
         Validate(cib);
         return cib;
 
-        // A member's id is its Corosync node id, which starts at 1.
+        // An attached node becomes a Pacemaker remote node. A member gets its Corosync node id, which starts at 1.
         static NodeDefinition AdaptNode(NodeDefinition node, Kernel.NodeId id) =>
             node.IsAttached ? node with { Kind = NodeKind.Remote } : node with { Id = $"{id.Index + 1}" };
     }
@@ -89,13 +92,15 @@ internal sealed class ClusterExport
             Type = "remote",
             Parameters = [ExportedCluster.CreateBlock([("server", node.Addresses.FirstOrDefault(node.Name))])],
             Operations =
-                [new(
-                    Id: "", "monitor", IntervalMs: 30_000, Role.Unknown, Enabled: true, OnFail: null, "30s", Meta: [])],
+            [
+                new(Id: "", "monitor", IntervalMs: 30_000, Role.Unknown, Enabled: true, OnFail: null, "30s", Meta: []),
+            ],
         };
 
     private static void Validate(XElement cib)
     {
-        // Reject a clone that lists several instances. Exported as separate clones, all of them would be promoted.
+        // A clone lists several instances only if they differ and have roles. Pacemaker has no such clone, and separate
+        // clones are no substitute, because each of them would promote its instance.
         foreach (var clone in cib.Descendants("clone"))
             if (clone.Elements().Count(each => each.Name.LocalName is "primitive" or "group") > 1)
                 throw new XmlException(
@@ -112,6 +117,7 @@ internal sealed class ClusterExport
 
     private static IEnumerable<string> GetMigrationNotes(ClusterConfiguration cluster)
     {
+        // A stickiness of 0 with a total of 1 means that none is configured, and that Ocf's implicit minimum applies.
         if (cluster.Groups.Any(group => group is { Stickiness: 0, CloneOptions: null, TotalStickiness: 1 }))
             yield return "without a resource-stickiness Pacemaker moves resources to balance the nodes, which Ocf "
                 + "does not; a stickiness of 1 prevents that";

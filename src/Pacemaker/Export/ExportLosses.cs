@@ -16,7 +16,8 @@ namespace Ocf.Pacemaker;
 internal static class ExportLosses
 {
     /// <summary>
-    /// The paths of settings that a file can express in several ways. They are compared in the form that Ocf acts on.
+    /// The paths of settings that a file can express in several ways. These settings are not compared as written.
+    /// <see cref="NormalizeOptions"/> and <see cref="NormalizeConstraints"/> list their effect instead.
     /// </summary>
     private const string NormalizedPaths = "constraints.* resources.*.prefer.* resources.*.resource-stickiness "
         + "fencing.*.delay.* fencing.*.target-delay.* fencing.*.targets nodes.*.number quorum.wait-for-all";
@@ -39,7 +40,9 @@ internal static class ExportLosses
         ("resources.*.watch.* resources.*.process.* properties.* timing.* components.*", "only Ocf has it"),
     ];
 
-    /// <summary>Returns one warning for each setting that the export loses, changes, or writes in vain.</summary>
+    /// <summary>
+    /// Returns one warning for each setting that the export loses or changes, or that Pacemaker would not obey.
+    /// </summary>
     public static IEnumerable<string> Compare(ClusterConfiguration cluster, ClusterConfiguration reimported)
     {
         var before = ListNormalizedSettings(cluster);
@@ -144,7 +147,8 @@ internal static class ExportLosses
                 + $"{constraint.ThenAction} {constraint.Then}",
                 $"{constraint.Kind}{(constraint.Symmetrical ? "" : ", not symmetrical")}");
 
-        // A member's score for a node is attributed to its group.
+        // Describes a location as "RESOURCE if RULE" or "GROUP on NODE". A member's score for a node is attributed to
+        // its group.
         string DescribeLocation(LocationConstraint location) => location.Rules is [var rule]
             ? $"{FormatRoleAndId(location.Role, location.Resources[0])} if {RuleText.Write(rule)} {rule.ScoreAttribute}"
                 .Trim()

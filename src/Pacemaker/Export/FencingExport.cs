@@ -3,8 +3,8 @@ using Ocf.Configuration;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Adapts fence devices, levels and options so that Pacemaker fences as Ocf does, and writes the SBD configuration. The
-/// latter is the reverse of <see cref="SbdImport"/>.
+/// Adapts fence devices, levels and options so that Pacemaker fences as Ocf does, and writes the configuration of SBD,
+/// which does watchdog and poison-pill fencing for Pacemaker. That part is the reverse of <see cref="SbdImport"/>.
 /// </summary>
 internal sealed class FencingExport(ClusterConfiguration original)
 {
@@ -26,6 +26,8 @@ internal sealed class FencingExport(ClusterConfiguration original)
         var disks =
             original.Fencing.Where(each => each.IsPoisonPill).Select(each => GetParameter(each, "disk")).Distinct();
         var diskLine = disks.Any() ? $"SBD_DEVICE={QuoteForShell(string.Join(';', disks))}\n" : "";
+
+        // SBD's watchdog timeout is half of the time that the other nodes wait, which is the device's timeout.
         return diskLine
             + $"SBD_PACEMAKER=yes\n"
             + $"SBD_WATCHDOG_DEV={QuoteForShell(GetParameter(device, "device") ?? "/dev/watchdog")}\n"
@@ -39,6 +41,8 @@ internal sealed class FencingExport(ClusterConfiguration original)
             yield return $"{pill.Id} became fence_sbd: once Ocf has stopped on all nodes, run "
                 + $"sbd -d {QuoteForShell(GetParameter(pill, "disk") ?? "")} -1 {GetTimeoutSeconds(pill) / 2} -4 "
                 + $"{GetTimeoutSeconds(pill)} create";
+
+        // These nodes have several fence devices, but no configured order for them.
         var nodesWithoutTopology = original.AllNodes.Where(node =>
             original.Topology.All(level => level.Target != node) && original.LevelsOf(node).Count > 1);
         if (!nodesWithoutTopology.IsEmpty)
@@ -69,22 +73,25 @@ internal sealed class FencingExport(ClusterConfiguration original)
     }
 
     /// <summary>
-    /// Converts a watchdog or poison pill device to its SBD form. The pill's timeout becomes SBD's msgwait, and the
-    /// timeout of fence_sbd is 1.2 times that, rounded up. A second is added if the result equals the default fencing
-    /// timeout, because an import derives no msgwait from the default.
+    /// Converts a watchdog or poison pill device to its SBD form, and returns any other device unchanged. The pill's
+    /// timeout becomes SBD's msgwait, which is how long a node waits after it has written a pill.
     /// </summary>
     private static FencingDevice ToSbdDevice(FencingDevice device)
     {
         if (!device.IsPoisonPill) return device.IsWatchdog ? device with { Reboots = true, Parameters = [] } : device;
-        var timeout = TimeSpan.FromSeconds((GetTimeoutSeconds(device) * 6 + 4) / 5);
+
+        // The timeout of fence_sbd is 6/5 of msgwait, rounded up. A second is added if the result equals the default
+        // fencing timeout, because an import derives no msgwait from the default.
+        var msgwaitSeconds = GetTimeoutSeconds(device);
+        var timeout = TimeSpan.FromSeconds((msgwaitSeconds * 6 + 4) / 5);
+        if (timeout == ClusterProperties.Default.FencingTimeout) timeout += TimeSpan.FromSeconds(1);
         return device with
         {
             Agent = "fence_sbd",
             Reboots = true,
             Parameters =
-                [new("devices", GetParameter(device, "disk") ?? ""),
-                    new("power_timeout", $"{GetTimeoutSeconds(device) + 1}")],
-            Timeout = timeout + TimeSpan.FromSeconds(timeout == ClusterProperties.Default.FencingTimeout ? 1 : 0),
+                [new("devices", GetParameter(device, "disk") ?? ""), new("power_timeout", $"{msgwaitSeconds + 1}")],
+            Timeout = timeout,
         };
     }
 

@@ -36,11 +36,12 @@ internal static class ResourceExport
     }
 
     /// <summary>
-    /// Removes the meta attributes that only Ocf knows. Defaults are removed too, so that a clone on all nodes grows
-    /// when the Pacemaker cluster gets another node.
+    /// Removes the meta attributes that only Ocf knows, and those that have their default value. For example, without
+    /// <c>clone-max</c> a clone on all nodes grows when the Pacemaker cluster gets another node.
     /// </summary>
     public static ResourceDefinition WithoutOcfOnlyOptions(ResourceDefinition resource, ClusterConfiguration cluster)
     {
+        // Wildcard patterns for NAME=VALUE, separated by spaces.
         var omittedPatterns = "quorum-scope=* requires=network promotable=false promoted-max=0 clone-min=0 "
             + $"clone-max={cluster.AllNodes.Count}" + (resource.Kind == ResourceKind.Group ? " ordered=true" : "");
         var exported = MetaOf(resource).Where(each => !Leftovers.Matches(omittedPatterns, $"{each.Name}={each.Value}"));
@@ -72,8 +73,8 @@ internal static class ResourceExport
 
     /// <summary>
     /// Returns the stickiness to export for a group or member, or null if the inherited value is right. Pacemaker
-    /// counts a group's stickiness once for each member that inherits it, whereas Ocf counts it once in total. It is
-    /// therefore divided among the members, or else assigned to the first one.
+    /// counts a group's stickiness once for each member that inherits it, whereas Ocf counts it once in total. So the
+    /// group's stickiness is either divided among the members, or else assigned to the first member.
     /// </summary>
     private static int? GetExportedStickiness(string id, ClusterConfiguration cluster)
     {
@@ -81,8 +82,9 @@ internal static class ResourceExport
         var defaultStickiness = cluster.Properties.Stickiness;
         // A member whose own stickiness is zero is exported without one, and so inherits one in Pacemaker.
         var inheritingMembers = group.Members.Count(each => each.Stickiness == 0);
-        // In the first form, the group sets nothing, and the default of each inheriting member adds up to the group's
-        // stickiness. For example, a group of 200 with two members and a default of 100 needs no setting at all.
+
+        // Dividing works if the default stickiness of the inheriting members adds up to the group's stickiness. For
+        // example, a group of 200 with two members and a default of 100 needs no setting at all.
         var isDividedAmongMembers = group.Members.All(each => each.Started && each.Stickiness != defaultStickiness)
             && (long)defaultStickiness * inheritingMembers == group.Stickiness;
         if (id == group.Id)
@@ -90,8 +92,8 @@ internal static class ResourceExport
         var memberStickiness = group.Members.First(each => each.Id == id).Stickiness;
         if (isDividedAmongMembers) return memberStickiness == 0 ? null : memberStickiness;
 
-        // In the second form, the first member carries the group's stickiness in addition to its own. Each member
-        // states its value, even zero, unless it would inherit just that value from the group.
+        // Otherwise the first member carries the group's stickiness in addition to its own. Each member states its
+        // value, even zero, unless it would inherit exactly that value from the group.
         if (id == group.Members[0].Id) memberStickiness = Score.Add(memberStickiness, group.Stickiness);
         return memberStickiness == group.Stickiness ? null : memberStickiness;
     }
@@ -106,14 +108,17 @@ internal static class ResourceExport
         if (resource.CloneOptions is { Notifies: true }) operations.Add(probe with { Name = "notify", OnFail = null });
         // Without a recurring monitor, one with the interval zero carries the monitor's timeout.
         if (resource.Monitor == TimeSpan.Zero) operations.Add(probe);
-        foreach (var monitor in resource.Watch.Monitors.Prepend(mainMonitor)
-            .Where(each => each.Interval > TimeSpan.Zero))
-        foreach (var role in RolesOf(monitor, resource))
+        var recurringMonitors =
+            resource.Watch.Monitors.Prepend(mainMonitor).Where(each => each.Interval > TimeSpan.Zero);
+        foreach (var monitor in recurringMonitors)
         {
-            // Pacemaker tells the monitors of a resource apart by their intervals alone.
-            var interval = (long)Math.Ceiling(monitor.Interval.TotalMilliseconds);
-            while (operations.Exists(each => each.IntervalMs == interval)) interval += IntervalStepMs;
-            operations.Add(CreateMonitor(resource, monitor, interval, role));
+            foreach (var role in RolesOf(monitor, resource))
+            {
+                // Pacemaker tells the monitors of a resource apart by their intervals alone.
+                var interval = (long)Math.Ceiling(monitor.Interval.TotalMilliseconds);
+                while (operations.Exists(each => each.IntervalMs == interval)) interval += IntervalStepMs;
+                operations.Add(CreateMonitor(resource, monitor, interval, role));
+            }
         }
 
         return operations;

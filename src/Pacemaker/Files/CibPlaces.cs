@@ -18,6 +18,8 @@ internal sealed class CibPlaces
     {
         _files = files;
         var byName = files.Constraints.ToLookup(each => each.Name.LocalName);
+
+        // The model lists orders and colocations in the order of their elements, so they are matched by position.
         foreach (var (order, element) in input.Orders.Zip(byName["rsc_order"])) _constraints[order] = element;
         foreach (var (colocation, element) in input.Colocations.Zip(byName["rsc_colocation"]))
             _constraints[colocation] = element;
@@ -27,6 +29,7 @@ internal sealed class CibPlaces
 
     private ILookup<string, XElement> OperationsById => field ??= _files.Configuration.Descendants("op").ToLookup(IdOf);
 
+    /// <summary>Converts a mistake to a finding at its attribute or element, or else at the configuration.</summary>
     public Finding Locate(Mistake mistake)
     {
         var element = FindElement(mistake.Site) ?? _files.Configuration;
@@ -43,6 +46,8 @@ internal sealed class CibPlaces
         if (site.Constraint is LocationConstraint location) return _locations[location.Id].FirstOrDefault();
         if (site.Constraint is { } constraint) return _constraints.GetValueOrDefault(constraint);
         if (site.Resource is not { } resource || _files.Find(resource.Id) is not { } element) return null;
+
+        // Prefer the pair or operation inside the resource, if the site names one.
         var inner = site switch
         {
             { Parameter: { } name } => FindPair(element, "instance_attributes", name),

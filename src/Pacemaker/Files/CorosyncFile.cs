@@ -17,18 +17,28 @@ internal sealed class CorosyncFile
         foreach (var (index, raw) in text.Split('\n').Index())
         {
             var line = raw.Trim();
+            var lineNumber = index + 1;
             if (line.StartsWith('#') || line == "") continue;
             if (line.EndsWith('{'))
             {
-                openSections.Push(new CorosyncSection(name, line[..^1].Trim(), index + 1));
+                openSections.Push(new CorosyncSection(name, line[..^1].Trim(), lineNumber));
                 _sections.Add(openSections.Peek());
             }
-            else if (line == "}" && openSections.Count > 1) openSections.Pop();
+            else if (line == "}" && openSections.Count > 1)
+            {
+                openSections.Pop();
+            }
             else if (line.Split(':', 2) is [var key, var value])
-                openSections.Peek().Set(key.Trim(), value.Trim(), index + 1);
-            else openSections.Peek().SkippedLines.Add(index + 1);
+            {
+                openSections.Peek().Set(key.Trim(), value.Trim(), lineNumber);
+            }
+            else
+            {
+                openSections.Peek().SkippedLines.Add(lineNumber);
+            }
         }
 
+        // The bottom of the stack is the top level of the file, which has no closing brace.
         foreach (var section in openSections.SkipLast(1)) section.IsUnclosed = true;
     }
 

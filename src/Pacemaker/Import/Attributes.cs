@@ -38,6 +38,8 @@ internal sealed class Attributes
         _ledger = ledger;
         foreach (var block in layers.SelectMany(layer => layer.OrderByDescending(each => each.Score)))
         {
+            // A rule about nodes or time cannot be evaluated once and for all. The pairs of its set stay unmarked, so
+            // the ledger reports them.
             if (block.Rule is not null && !IsStatic(block.Rule)) continue;
             List<CibElement> sources = ledger.ElementOf(block) is { } set ? AttributeReader.PairsOf(set) : [];
             // The pairs of a set whose rule does not match this object have no effect on it.
@@ -171,8 +173,8 @@ internal sealed class Attributes
     public void AddRemark(string name, ImportImpact impact, string outcome)
     {
         Consume(name);
-        foreach (var (found, value, source) in Find(name).Take(1))
-            _ledger.Add(source, impact, $"{ImportLedger.Describe(found, value, source)} {outcome}");
+        if (Find(name).Take(1).ToList() is not [var pair]) return;
+        _ledger.Add(pair.Source, impact, $"{ImportLedger.Describe(pair.Name, pair.Value, pair.Source)} {outcome}");
     }
 
     /// <summary>Returns the pairs with this name or its aliases: by alias, and then by precedence.</summary>
@@ -183,7 +185,9 @@ internal sealed class Attributes
     private static bool IsStatic(Rule rule) => rule.Conditions.All(
         each => each is AgentCondition or OperationCondition || (each is NestedCondition(var item) && IsStatic(item)));
 
-    /// <summary>Parses a limit that must not be negative. INFINITY becomes zero, which means no limit.</summary>
+    /// <summary>
+    /// Parses a limit; null if it is invalid or negative. The modulo turns INFINITY into zero, which means no limit.
+    /// </summary>
     private static int? ParseLimit(string text) =>
         CibValue.ParseScore(text) is >= 0 and int limit ? limit % Resources.Score.Infinity : null;
 

@@ -29,7 +29,7 @@ internal sealed class ClusterImport(
     private readonly CorosyncSection _totem = corosync?.FindSection("totem") ?? new(File: "", "totem", Line: 0);
 
     /// <summary>
-    /// The cluster properties. The set that Pacemaker's tools write takes precedence, whatever the scores.
+    /// The cluster properties. The bootstrap set takes precedence over all other sets, whatever their scores.
     /// </summary>
     private readonly Attributes _options = new(
         ledger, input.Options.Where(set => set.Id == BootstrapSetId).ToList(),
@@ -67,7 +67,10 @@ internal sealed class ClusterImport(
             name, _nodes.All, quorum, ImportTiming(corosync?.Nodes.Count() ?? members.Count), properties, Fencing: [],
             resources.Groups);
         var fencing = new FencingImport(input, tree.Levels, _nodes, _options, ledger);
-        cluster = PillRace.AdjustDelays(fencing.AddTo(cluster, sbd), _options, ledger);
+        cluster = fencing.AddTo(cluster, sbd);
+
+        // Adjust the fencing delays, so that two nodes do not write poison pills for each other at the same time.
+        cluster = PillRace.AdjustDelays(cluster, _options, ledger);
 
         var constraints = new ConstraintImport(resources, _nodes, fencing, input, properties.SymmetricCluster, ledger);
         foreach (var location in input.Locations) constraints.Add(location);
@@ -193,16 +196,21 @@ internal sealed class ClusterImport(
     private void ReportUnused()
     {
         foreach (var each in tree.Root.Subtree)
+        {
+            // The reader lists each template that is in use among input.Tags.
             if (each.Name == "tag")
                 ledger.Add(each, ImportImpact.Cosmetic, $"the tag {each.Id} is replaced by its resources");
-            // The reader lists each template that is in use among the tags.
             else if (each.Name == "template" && input.Tags.All(used => used.Key != each.Id))
                 ledger.Omit(each, ImportImpact.Cosmetic, $"the template {each.Id} is left out: no resource uses it");
+        }
+
         foreach (var ticket in input.Tickets.Where(each => each.Granted))
             ledger.Add(ticket.Id, ImportImpact.Placement, $"the ticket {ticket.Id} has to be granted again");
         foreach (var attributes in input.Status.Select(node => new Attributes(ledger, node.Attributes)))
-        foreach (var name in (string[])["standby", "maintenance"])
-            if (attributes.ConsumeBoolean(name, defaultValue: false))
-                attributes.AddRemark(name, ImportImpact.Placement, "is left out: set it with 'ocf node'");
+        {
+            foreach (var name in (string[])["standby", "maintenance"])
+                if (attributes.ConsumeBoolean(name, defaultValue: false))
+                    attributes.AddRemark(name, ImportImpact.Placement, "is left out: set it with 'ocf node'");
+        }
     }
 }

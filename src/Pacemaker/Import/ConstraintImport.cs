@@ -55,6 +55,7 @@ internal sealed class ConstraintImport(
     /// </summary>
     private void ReportMove(LocationConstraint location)
     {
+        // A constraint whose resource or node was not imported is left out, and has been reported already.
         if (location.Resources is not [var id] || GroupOf(id) is null) return;
         if (location.Node is not null && nodes.Find(location.Node) is null) return;
         var expires = location.Rules.SelectMany(rule => rule.Conditions).Any(each => each is DateCondition);
@@ -77,16 +78,20 @@ internal sealed class ConstraintImport(
             location = location with { Discovery = LocationConstraint.Always };
         }
 
-        if (location.Node is null && location.Rules.Count > 0)
-            foreach (var rule in location.Rules)
-                AddRuleLocation(location, rule);
-        else if (nodes.Find(location.Node) is { } node) AddNodeLocation(location, group, node.Index);
+        var usesRules = location.Node is null && location.Rules.Count > 0;
+        if (usesRules)
+        {
+            foreach (var rule in location.Rules) AddRuleLocation(location, rule);
+            return;
+        }
+
+        if (nodes.Find(location.Node) is { } node) AddNodeLocation(location, group, node.Index);
         else ReportOmitted(location.Id, $"there is no node '{location.Node}'");
     }
 
     /// <summary>
-    /// Emulates exclusive discovery with a ban, because it also keeps a resource off all nodes that no exclusive
-    /// location selects.
+    /// Emulates exclusive discovery with a ban. In Pacemaker, exclusive discovery also keeps a resource off all nodes
+    /// that no exclusive location selects, and the ban preserves that effect.
     /// </summary>
     private void BanOtherNodes(LocationConstraint location)
     {
@@ -190,8 +195,8 @@ internal sealed class ConstraintImport(
     /// </summary>
     public void Add(ColocationConstraint colocation)
     {
+        // A colocation without sets, which serves as the template for each resulting pair of resources.
         var pair = colocation with { Sets = [] };
-        // The pair is the pattern for all resulting colocations, which differ from it in resources and roles.
         if (colocation.Sets.Count == 0) AddPairs(pair, ExpandTags([pair.Dependent]), ExpandTags([pair.Primary]));
         foreach (var set in colocation.Sets.Where(each => each.Sequential))
         {
@@ -312,24 +317,36 @@ internal sealed class ConstraintImport(
     {
         if (ResolveSide(pair.Dependent, IsCloneRole(pair.DependentRole)) is not { } dependents
             || ResolveSide(pair.Primary, IsCloneRole(pair.PrimaryRole)) is not { } primaries)
+        {
             ReportMissingResource(pair.Id, pair.Dependent, pair.Primary);
-        else if (dependents.Intersect(primaries).Any()) ReportOmitted(pair.Id, "both sides are the same resource here");
-        // The primary side has several instances. Pacemaker would place the dependent with any one of them, whereas the
-        // expanded pairs would demand all of them.
-        else if (pair.Score > 0 && primaries is [var (firstInstance, _), _, ..])
+            return;
+        }
+
+        if (dependents.Intersect(primaries).Any())
+        {
+            ReportOmitted(pair.Id, "both sides are the same resource here");
+            return;
+        }
+
+        // If the primary side has several instances, Pacemaker would place the dependent with any one of them, whereas
+        // the expanded pairs would demand all of them.
+        if (pair.Score > 0 && primaries.Length > 1)
+        {
+            var firstInstance = primaries[0].Id;
             ReportOmitted(pair.Id, $"write it for one instance here, such as {firstInstance}");
-        else
-            _colocations.AddRange(
-                from dependent in dependents
-                from primary in primaries
-                select pair with
-                {
-                    Id =
-                        $"{FormatRolePrefix(pair.DependentRole)}{dependent.Name} with "
-                        + $"{FormatRolePrefix(pair.PrimaryRole)}{primary.Name}",
-                    Dependent = dependent.Id,
-                    Primary = primary.Id,
-                });
+            return;
+        }
+
+        _colocations.AddRange(
+            from dependent in dependents
+            from primary in primaries
+            select pair with
+            {
+                Id = $"{FormatRolePrefix(pair.DependentRole)}{dependent.Name} with "
+                    + $"{FormatRolePrefix(pair.PrimaryRole)}{primary.Name}",
+                Dependent = dependent.Id,
+                Primary = primary.Id,
+            });
     }
 
     private void AddPair(OrderConstraint pair)
@@ -376,8 +393,9 @@ internal sealed class ConstraintImport(
 
     /// <summary>
     /// Returns the resources for one side of a colocation or order, or null if the resource was left out or lacks the
-    /// roles. <c>Id</c> is the resource that the constraint refers to, and <c>Name</c> is the word in its label. A role
-    /// refers to any instance, so the first instance then represents them all, under the clone's name.
+    /// roles. <c>Id</c> is the resource that the new constraint refers to, and <c>Name</c> is how the constraint's
+    /// generated id calls it. A constraint on a role applies to whichever instance has that role, so only the first
+    /// instance is then returned, under the clone's name.
     /// </summary>
     private (string Id, string Name)[]? ResolveSide(string id, bool needsRoles)
     {

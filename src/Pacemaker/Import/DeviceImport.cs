@@ -29,6 +29,7 @@ internal sealed class DeviceImport(
         "fence_ipmilan* fence_ilo fence_ilo? fence_ilo*_ssh fence_ilo_mp fence_idrac fence_imm fence_redfish fence_rs? "
         + "fence_amt* fence_alom";
 
+    // path[0] is the stonith resource itself.
     private readonly string _id = path[0].Id;
 
     /// <summary>How to replace the resource's agent, or null if it is not a legacy agent.</summary>
@@ -130,8 +131,11 @@ internal sealed class DeviceImport(
     {
         // ImportParameters has kept the reboot action among the parameters only if it is a custom one.
         var isCustom = device.Parameters.Any(each => each.Key == RebootAction);
+
+        // Only a device that switches power can reboot a node. A fabric device cuts storage or network instead.
         var isPowerSwitch = device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
             && !new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
+
         // A reboot is allowed unless the device's action is explicitly a power-off (false). Null means not set.
         var deviceAllowsReboot = isCustom || _parameters.Consume($"{RebootAction}|action", ParseRebootAction) != false;
         var timeoutNames = reboots && deviceAllowsReboot
@@ -156,11 +160,13 @@ internal sealed class DeviceImport(
             ledger.Add(_id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
         // With pcmk_host_check=none, Pacemaker assumes that the device can fence any node.
         var fencesAll = _parameters.Consume<bool>("pcmk_host_check", ParseIsHostCheckOff) == true;
+
         // The device controls one machine if the plug is fixed, or if its agent knows only the machine at its address
         // and is not told to use the target as that address.
         var plug = new FenceParameters(device).FixedPlug;
-        var controlsOneMachine = plug is not null || (Leftovers.Matches(SingleMachineAgents, device.Agent)
-            && _parameters.Peek("port_as_ip|pcmk_host_argument") is null);
+        var usesTargetAsAddress = _parameters.Peek("port_as_ip|pcmk_host_argument") is not null;
+        var controlsOneMachine =
+            plug is not null || (Leftovers.Matches(SingleMachineAgents, device.Agent) && !usesTargetAsAddress);
         if (!controlsOneMachine)
         {
             if (namedHosts.Length == 0 && !fencesAll && !device.IsWatchdog)
@@ -177,7 +183,9 @@ internal sealed class DeviceImport(
             ledger.Add(_id, ImportImpact.Fencing, $"{_id} switches one machine for several nodes: limit 'targets'");
         if (namedHosts.Length > 0) return targets;
         if (nodes.Find(plug) is { } node) return NodeSet.Of(node);
-        // Limit the targets, because for any other node the device would confirm a fencing that did not happen.
+
+        // Use only the guessed target. If the device were allowed for any other node, it would switch the wrong machine
+        // and still confirm the fencing.
         var remedy = likelyTarget.IsEmpty
             ? "write that into 'targets'"
             : $"check that it is {nodes.NameOf(likelyTarget.Lowest)}";
@@ -217,8 +225,8 @@ internal sealed class DeviceImport(
             }
         }
 
-        // A plain delay belongs to the node that fences. It is equivalent if each node would wait equally long for all
-        // of its targets. byNode lists, for each node, the distinct delays of the targets other than itself.
+        // Ocf's plain delay belongs to the node that fences. It is equivalent to Pacemaker's delays if each node would
+        // wait equally long for all of its targets. So collect the distinct delays that each fencing node would have.
         var byNode = nodes.Ids.Select(node => (device.Targets - node).Select(each => byTarget[each.Index]).Distinct());
         return byNode.All(delays => delays.Count() <= 1)
             ? device with { DelayMax = maxDelay, Delays = [.. byNode.Select(delays => delays.FirstOrDefault())] }

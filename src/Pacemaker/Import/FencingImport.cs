@@ -7,6 +7,9 @@ namespace Ocf.Pacemaker;
 /// <summary>
 /// Imports the fence devices of a CIB, including those inside clones and groups, and their fencing levels.
 /// </summary>
+/// <remarks>
+/// To "consume" an option is to read it and mark it as translated. The ledger collects the remarks for the user.
+/// </remarks>
 internal sealed class FencingImport(
     SchedulerInput input, IReadOnlyList<CibFencingLevel> levels, NodeImport nodes, Attributes options,
     ImportLedger ledger)
@@ -97,16 +100,18 @@ internal sealed class FencingImport(
     }
 
     /// <summary>Builds the fencing levels of each node, and reports the levels that apply to no node.</summary>
-    /// <param name="watchdog">Becomes the last level. Pacemaker uses it only for a node without a device.</param>
+    /// <param name="watchdog">
+    /// The watchdog that SBD implies, or null. It becomes the last level of each node that has other levels.
+    /// </param>
     private List<FencingLevel> BuildTopology(FencingDevice? watchdog)
     {
         var topology = new List<FencingLevel>();
         var unused = levels.ToList();
         foreach (var node in nodes.Ids)
         {
-            // A level selects its nodes by name (Target), by pattern or by attribute, and a node obeys only one such
-            // selector. Levels that name the node sort first. They have no pattern or attribute, so they form the first
-            // group. Without them, the first pattern or attribute that matches wins.
+            // A level selects its nodes by name (Target), by pattern or by attribute, and a node obeys the levels of
+            // only one such selector. The levels that name the node win, so they are sorted first. Without such levels,
+            // the first pattern or attribute that matches wins.
             var matching = levels.Where(level => AppliesTo(level, node)).OrderBy(level => level.Target is null);
             var levelsBySelector = matching.GroupBy(level => (level.Pattern, level.Attribute));
             var levelsOfNode = levelsBySelector.FirstOrDefault()?.ToList() ?? [];

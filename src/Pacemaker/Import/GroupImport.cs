@@ -9,6 +9,7 @@ namespace Ocf.Pacemaker;
 /// </summary>
 internal static class GroupImport
 {
+    /// <summary>Returns the group with the merged options, and reports each option that changes for a member.</summary>
     /// <param name="group">The group, with only its own options set.</param>
     /// <param name="memberMetas">The meta attributes of each member, including inherited ones.</param>
     public static ResourceGroup Merge(ResourceGroup group, List<Attributes> memberMetas, ClusterProperties properties)
@@ -16,15 +17,22 @@ internal static class GroupImport
         // Each entry is a copy of the group with the options that one member would give it.
         var memberOptions = memberMetas.ConvertAll(meta => meta.Consume(ResourceOptions.Group, group));
         var isStarted = group.Started || memberOptions[0].Started;
-        // Each running member adds the stickiness that it inherits. Members after a stopped one do not run.
-        var inheritsStickiness = memberOptions.TakeWhile(each => each.Started || !isStarted)
-            .Select(each => each.Stickiness == group.Stickiness).ToList();
+
+        // In Pacemaker, each running member adds the stickiness that it inherits from the group. The members from the
+        // first stopped one onwards do not run, so they are not counted.
+        var countedMemberCount = memberOptions.TakeWhile(IsMemberStarted).Count();
+        var inheritsStickiness = memberOptions
+            .Select((each, i) => i < countedMemberCount && each.Stickiness == group.Stickiness).ToList();
+        var inheritedStickiness = 0;
+        foreach (var inherits in inheritsStickiness)
+            if (inherits)
+                inheritedStickiness = Score.Add(inheritedStickiness, group.Stickiness);
+
         var merged = group with
         {
             Started = isStarted,
             StaysUnpromoted = isStarted && memberOptions.Exists(each => each.StaysUnpromoted),
-            Stickiness = inheritsStickiness.Where(inherits => inherits)
-                .Aggregate(0, (sum, _) => Score.Add(sum, group.Stickiness)),
+            Stickiness = inheritedStickiness,
             IsManaged = memberOptions.TrueForAll(each => each.IsManaged),
             IsUnderMaintenance = memberOptions.Exists(each => each.IsUnderMaintenance),
             MultipleActive = memberOptions.Max(each => each.MultipleActive),
@@ -36,16 +44,22 @@ internal static class GroupImport
             [
                 .. group.Members.Select((member, i) => member with
                 {
-                    Started = memberOptions[i].Started || !isStarted,
-                    Stickiness = inheritsStickiness.ElementAtOrDefault(i) ? 0 : memberOptions[i].Stickiness,
+                    Started = IsMemberStarted(memberOptions[i]),
+
+                    // An inherited stickiness is already part of the group's.
+                    Stickiness = inheritsStickiness[i] ? 0 : memberOptions[i].Stickiness,
                 }),
             ],
         };
-        // Report each option of a member that the merge has changed for some member.
+
+        // Look at the options in which a member differs from its group, and report those that the merge has changed.
         foreach (var (meta, member) in memberMetas.Zip(memberOptions))
         foreach (var option in ResourceOptions.Group.FindDifferingOptions(member, group))
         {
+            // Ocf also has this option for a single member, so the member keeps its value.
             if (ResourceOptions.Member.Options.Any(each => each.Name == option.Name)) continue;
+
+            // All members agree on the value, and the group now has it, so nothing changes for any of them.
             if (memberOptions.TrueForAll(each => option.FormatValue(each) == option.FormatValue(merged))) continue;
             meta.AddRemark(
                 option.Name, option.Name == "priority" ? ImportImpact.Operation : ImportImpact.Placement,
@@ -53,5 +67,8 @@ internal static class GroupImport
         }
 
         return merged;
+
+        // If the whole group is stopped, no member is marked as stopped by itself, so starting the group starts all.
+        bool IsMemberStarted(ResourceGroup options) => options.Started || !isStarted;
     }
 }

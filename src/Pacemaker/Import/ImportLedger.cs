@@ -26,7 +26,8 @@ internal sealed class ImportLedger(string file, CibTree tree)
     // The elements that were reported as left out, with everything inside them.
     private readonly HashSet<CibElement> _omitted = [];
 
-    // The elements by id. The id of a reference is that of another element, and nodes are not looked up by id.
+    // The elements by id. References are excluded, because their id is that of the element that they refer to. Nodes
+    // are excluded because they are never looked up by id.
     private readonly ILookup<string?, CibElement> _byId = tree.Root.Subtree
         .Where(each => each.Name is not ("resource_ref" or "obj_ref" or "node")).ToLookup(each => each.Peek("id"));
 
@@ -134,6 +135,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// <param name="defaultImpact">The impact of an unknown setting in the parent element.</param>
     private void ReportUnconsumed(CibElement element, ImportImpact defaultImpact)
     {
+        // An omitted element has been reported already, and the status section is state rather than configuration.
         if (_omitted.Contains(element) || element is { Name: "status", IsRead: true }) return;
         // An unknown setting gets the impact of the part of the CIB that it is in.
         defaultImpact = element.Name switch
@@ -146,6 +148,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
         // An element that no reader has read gets one remark, which covers its content.
         if (element is { IsRead: false, Parent: { } parent })
         {
+            // An empty list of access rights loses nothing.
             if (element is { Name: "acls", Content: [] }) return;
             if (Leftovers.Classify($"<{parent.Name}>", element.Name, "", defaultImpact) is var (impact, reason))
                 Add(element, impact, $"<{element.Name}> in <{parent.Name}> is left out: {reason}");
@@ -154,12 +157,16 @@ internal sealed class ImportLedger(string file, CibTree tree)
 
         if (element is { Name: "nvpair", Parent: { } set } && !_consumed.Contains(element))
             ReportUnconsumedPair(element, set, defaultImpact);
-        // The attributes whose value no reader has used. Those that could not be parsed get a reason of their own.
+
+        // Report the attributes whose value no reader has used. An unparsable value gets a reason of its own.
         foreach (var (name, value, line, use) in element.UnreadAttributes)
+        {
             if (use == CibUse.Invalid)
                 Add(file, line, defaultImpact, $"{Describe(name, value, element)} is left out: Ocf has no such value");
             else if (Leftovers.Classify($"<{element.Name}>", name, value, defaultImpact) is var (impact, reason))
                 Add(file, line, impact, $"{Describe(name, value, element)} is left out: {reason}");
+        }
+
         foreach (var child in element.Content) ReportUnconsumed(child, defaultImpact);
     }
 
@@ -184,6 +191,8 @@ internal sealed class ImportLedger(string file, CibTree tree)
             classification = (
                 Attributes.ImpactOf(name, defaultImpact), "only a location can depend on the node or the date here");
         else classification = Leftovers.Classify(context, name, value, defaultImpact);
+
+        // A null classification means that the pair is harmless, and does not match this pattern.
         if (classification is var (impact, reason))
             Add(pair, impact, $"{Describe(name, value ?? "", pair)} is left out: {reason}");
     }

@@ -5,8 +5,10 @@ namespace Ocf.Pacemaker;
 
 /// <summary>
 /// Classifies the settings that no translation has consumed: each is either listed as harmless, or reported with a
-/// reason. A setting is identified by its name and its context, which is a kind of <c>nvpair</c>, an
-/// <c>&lt;element&gt;</c> or a <c>{section}</c>.
+/// reason. A setting is identified by its name and its context. The context is <c>&lt;element&gt;</c> for an attribute
+/// or child of a CIB element, and <c>{section}</c> for a key in corosync.conf or SBD's file. For an <c>nvpair</c> it is
+/// a word that says what the pair configures: <c>property</c>, <c>node</c>, <c>op</c>, <c>device</c>, <c>group</c> or
+/// <c>meta</c>.
 /// </summary>
 internal static class Leftovers
 {
@@ -38,7 +40,8 @@ internal static class Leftovers
     ];
 
     /// <summary>
-    /// The impact and the reason to report for settings that Ocf lacks. The first row that matches is used.
+    /// The impact and the reason to report for settings that Ocf lacks. The first two columns are pattern lists, as in
+    /// <see cref="HarmlessSettings"/>. The first row that matches is used.
     /// </summary>
     private static readonly (string Contexts, string Settings, ImportImpact Impact, string Why)[] UnsupportedSettings =
     [

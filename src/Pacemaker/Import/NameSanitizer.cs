@@ -16,8 +16,11 @@ internal static class NameSanitizer
             name.Select(each => char.IsAsciiLetterOrDigit(each) || each is '.' or '_' or '-' ? each : '-'));
         if (sanitized == "" || !char.IsAsciiLetterOrDigit(sanitized[0])) sanitized = "x" + sanitized;
         var isConstraintKeyword = sanitized is "with" or "then" or "if" or "needs";
-        if (Names.CheckReferable(sanitized, kindOfName: "") is null && !isConstraintKeyword) return sanitized;
-        // A hash of the whole name keeps shortened names apart.
+        var isAccepted = Names.CheckReferable(sanitized, kindOfName: "") is null && !isConstraintKeyword;
+        if (isAccepted) return sanitized;
+
+        // The name is still not accepted, for example because it is too long or a keyword. Shorten it, and append four
+        // hex digits of a hash of the whole name, which keep shortened names apart.
         return $"{sanitized[..Math.Min(sanitized.Length, MaxPrefixLength)]}-{StableHash.Of(sanitized) & 0xffff:x4}";
     }
 

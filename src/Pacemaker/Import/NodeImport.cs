@@ -26,14 +26,19 @@ internal sealed class NodeImport
         var connections = input.Resources.Where(IsConnection).ToList();
         var nodesWithoutConnection =
             input.Nodes.Where(node => !connections.Exists(each => each.Id == node.Name)).ToList();
+
         // This begins as all members of the CIB. MatchListedNodes removes those that are listed.
         var unlisted = nodesWithoutConnection.FindAll(node => node.Kind == NodeKind.Member);
         CheckCount(Math.Max(listed.Count, unlisted.Count));
         var matches = MatchListedNodes(listed, unlisted);
+
         // Each network must reach every node, and unlisted and remote nodes have only one address.
-        RingCount = unlisted.Count + connections.Count > 0 ? 1 : CountCompleteRings(listed);
+        var hasSingleAddressNodes = unlisted.Count + connections.Count > 0;
+        RingCount = hasSingleAddressNodes ? 1 : CountCompleteRings(listed);
+
         foreach (var (section, node) in listed.Zip(matches)) AddListed(section, node, corosync?.FindSection("quorum"));
-        foreach (var node in unlisted) AddUnlisted(node, listed.Count > 0, corosync is not null);
+        foreach (var node in unlisted)
+            AddUnlisted(node, hasNodeList: listed.Count > 0, hasCorosyncFile: corosync is not null);
         foreach (var each in connections) AddRemote(each, input.Nodes.FirstOrDefault(node => node.Name == each.Id));
         foreach (var node in nodesWithoutConnection.Where(each => each.Kind != NodeKind.Member))
             ledger.Omit(
@@ -106,11 +111,19 @@ internal sealed class NodeImport
     private NodeDefinition?[] MatchListedNodes(List<CorosyncSection> listed, List<NodeDefinition> unmatched)
     {
         var matches = new NodeDefinition?[listed.Count];
+
+        // By name.
         MatchRemaining((section, node) => NodeName.Same(node.Name, section["name"] ?? section["ring0_addr"]));
+
+        // By node id.
         MatchRemaining((section, node) =>
             section["nodeid"] is { } id ? id == node.Id : HasIdFromAddress(node, section["ring0_addr"]));
+
+        // By the host name without its domain, unless the section has only an IP address.
         MatchRemaining((section, node) => (section["name"] ?? section["ring0_addr"]) is { } host
             && AddressText.Parse(host) is null && NodeName.Same(node.Name.Split('.')[0], host.Split('.')[0]));
+
+        // Guess that a section without a name belongs to the next unmatched node.
         MatchRemaining((section, _) => section["name"] is null, isGuess: true);
         return matches;
 
@@ -197,7 +210,7 @@ internal sealed class NodeImport
             _ledger.Add(
                 source, ImportImpact.Setup,
                 $"{node.Name} is called {name} here: {NameSanitizer.ExplainChange(node.Name)}");
-        // Only a plan uses the score of a node.
+        // A node's score matters only when planning from a CIB, so it need not be reported as left out.
         _ledger.ElementOf(source)?.IgnoreAttributes("score");
         _pacemakerNames.Add(node.Name);
         _nodes.Add(node with

@@ -51,9 +51,10 @@ internal sealed class OperationImport(
         ]);
         var recurring = operations.FindAll(each => each.Source.IntervalMs > 0);
         var (mainMonitors, additional) = SplitMonitors(recurring);
-        // Probes and notifications use 'monitor-timeout'. A longer one must not delay the detection of a hung service,
-        // so the main monitor then becomes an additional one, which has its own timeout.
-        // The first value is null if the CIB sets no such timeout, and the second if there is no main monitor.
+
+        // In Ocf, probes and notifications share the main monitor's timeout. If they need a longer one, that would
+        // delay the detection of a hung service. So the main monitor then becomes an additional monitor, which has its
+        // own timeout. Each maximum below is null if there is no such timeout.
         var longestProbeTimeout = GetNonRecurring("monitor", "notify").Max(each => each.Timeout);
         var longestMonitorTimeout = mainMonitors.Max(each => (TimeSpan?)each.EffectiveTimeout);
         var wouldDelayDetection = longestProbeTimeout is { } probeTimeout
@@ -106,16 +107,22 @@ internal sealed class OperationImport(
         {
             var operation = ReadOperation(each, definition);
             var name = $"the operation {each.Name} of {definition.Id}";
-            if (!each.Enabled || !operation.Meta.ConsumeBoolean("enabled", defaultValue: true))
+            var isDisabled = !each.Enabled || !operation.Meta.ConsumeBoolean("enabled", defaultValue: true);
+            var isRecurring = each.IntervalMs > 0;
+            var isNeverCalled =
+                !actions.Contains(each.Name) || (each.Role == Role.Promoted && !actions.Contains("promote"));
+            var isDuplicate =
+                each.IntervalMs == 0 && used.Exists(other => other.Source.IntervalMs == 0 && other.Name == each.Name);
+            if (isDisabled)
                 ledger.Omit(each, ImportImpact.Cosmetic, $"{name} is left out: it is disabled");
-            else if (each.IntervalMs > 0 && each.Name != "monitor")
+            else if (isRecurring && each.Name != "monitor")
                 ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: only a monitor has an interval here");
-            else if (!actions.Contains(each.Name) || (each.Role == Role.Promoted && !actions.Contains("promote")))
+            else if (isNeverCalled)
                 ledger.Omit(each, ImportImpact.Cosmetic, $"{name} is left out: the cluster never calls it");
-            else if (each.IntervalMs == 0
-                && used.Exists(other => other.Source.IntervalMs == 0 && other.Name == each.Name))
+            else if (isDuplicate)
                 ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: it is defined twice");
             else used.Add(operation);
+
             // Keep the ledger from reporting these attributes as unknown. ChooseOnFail reads on-fail where it matters.
             if (each.IntervalMs == 0) ledger.ElementOf(each)?.IgnoreAttributes("role");
             ledger.ElementOf(each)?.IgnoreAttributes("on-fail");
@@ -155,8 +162,8 @@ internal sealed class OperationImport(
         var candidates = recurring.FindAll(each => GetCheckLevel(each) == 0 && each.Source.Role != Role.Stopped);
         if (KeepsRoles && candidates.Exists(each => !HasCloneRole(each))) candidates.RemoveAll(HasCloneRole);
 
-        // The least frequent candidate is the main monitor, and those with nearly the same interval merge with it. The
-        // merged monitor gets the shortest of their intervals, so the others are reported.
+        // The candidate with the longest interval is the main monitor, and candidates with nearly that interval merge
+        // with it. The merged monitor gets the shortest of their intervals, so each longer one is reported.
         var mainMonitors = candidates.FindAll(
             each => candidates.Max(other => other.Interval) - each.Interval <= IntervalTolerance);
         foreach (var each in mainMonitors.Where(each => each.Interval > mainMonitors.Min(other => other.Interval)))
@@ -222,7 +229,8 @@ internal sealed class OperationImport(
     /// </summary>
     private TimeSpan MergeTimeouts(ResourceDefinition definition, List<Operation> operations)
     {
-        // The default timeout counts only for the first operation. The others count only if they set a timeout.
+        // The first operation is the main one, such as the start. It counts even if it has only the default timeout.
+        // The others count only if the CIB gives them a timeout.
         var longest =
             operations.Select((each, i) => i == 0 ? each.EffectiveTimeout : each.Timeout).Max() ?? DefaultTimeout;
         foreach (var each in operations.Where(each => each.EffectiveTimeout != longest))

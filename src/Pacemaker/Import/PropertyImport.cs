@@ -19,17 +19,16 @@ internal static class PropertyImport
     {
         var ocfDefaults = ClusterProperties.Default;
         var health = options.Consume("node-health-strategy", ParseHealthStrategy) ?? ocfDefaults.NodeHealthStrategy;
+        var isFencingEnabled = options.ConsumeBoolean("fencing-enabled|stonith-enabled", ocfDefaults.FencingEnabled);
+        var noQuorumPolicy = options.Consume(NoQuorumPolicyName, ParseNoQuorumPolicy) ?? ocfDefaults.NoQuorumPolicy;
+        var fencingTimeout =
+            options.Consume("fencing-timeout|stonith-timeout", CibValue.ParseTimeout) ?? ocfDefaults.FencingTimeout;
+        var startupFencing = options.ConsumeBoolean("startup-fencing", ocfDefaults.StartupFencing);
+        var dcDeadtime = options.Consume("dc-deadtime", CibValue.ParseTimeout) ?? ocfDefaults.DcDeadtime;
+        var stickiness = resourceDefaults.Consume("resource-stickiness", CibValue.ParseScore)
+            ?? options.ConsumeScore("default-resource-stickiness", defaultValue: 0);
         return new ClusterProperties(
-            options.ConsumeBoolean("fencing-enabled|stonith-enabled", ocfDefaults.FencingEnabled),
-            // "suicide" is the older name of "fence".
-            options.Consume(
-                NoQuorumPolicyName, text => CibValue.ParseEnum<NoQuorumPolicy>(text == "suicide" ? "fence" : text))
-                ?? ocfDefaults.NoQuorumPolicy,
-            options.Consume("fencing-timeout|stonith-timeout", CibValue.ParseTimeout) ?? ocfDefaults.FencingTimeout,
-            options.ConsumeBoolean("startup-fencing", ocfDefaults.StartupFencing),
-            options.Consume("dc-deadtime", CibValue.ParseTimeout) ?? ocfDefaults.DcDeadtime,
-            resourceDefaults.Consume("resource-stickiness", CibValue.ParseScore)
-                ?? options.ConsumeScore("default-resource-stickiness", defaultValue: 0))
+            isFencingEnabled, noQuorumPolicy, fencingTimeout, startupFencing, dcDeadtime, stickiness)
         {
             PlacementStrategy = options.Consume("placement-strategy", CibValue.ParseEnum<PlacementStrategy>) ?? default,
             NodeHealthStrategy = health,
@@ -44,6 +43,7 @@ internal static class PropertyImport
             ShutdownLockLimit = options.ConsumeDuration("shutdown-lock-limit"),
             PriorityFencingDelay = options.ConsumeDuration("priority-fencing-delay"),
             BatchLimit = ConsumeLimit("batch-limit"),
+            // Zero means that no limit is configured, so Ocf's default applies.
             NodeActionLimit = ConsumeLimit("node-action-limit") is > 0 and var actionLimit
                 ? actionLimit
                 : ocfDefaults.NodeActionLimit,
@@ -73,6 +73,10 @@ internal static class PropertyImport
         options.AddRemark(NoQuorumPolicyName, ImportImpact.Quorum, $"became 'stop': {obstacle}");
         return cluster with { Properties = properties with { NoQuorumPolicy = NoQuorumPolicy.Stop } };
     }
+
+    /// <summary>Parses a policy. "suicide" is the older name of "fence".</summary>
+    private static NoQuorumPolicy? ParseNoQuorumPolicy(string text) =>
+        CibValue.ParseEnum<NoQuorumPolicy>(text == "suicide" ? "fence" : text);
 
     /// <summary>Parses a name such as <c>migrate-on-red</c>, whose enum member has no hyphens.</summary>
     private static NodeHealthStrategy? ParseHealthStrategy(string text) =>

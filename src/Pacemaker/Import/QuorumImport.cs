@@ -100,6 +100,10 @@ internal sealed partial class QuorumImport(
         return null;
     }
 
+    /// <summary>
+    /// Translates the quorum device. Returns null if there is none, or if <paramref name="isDisabled"/> says that
+    /// another option overrides it.
+    /// </summary>
     private QuorumDeviceOptions? ImportDevice(bool isDisabled)
     {
         if (isDisabled || _device.Consume("model") != "net" || _net.Consume("host") is not { } host)
@@ -127,6 +131,8 @@ internal sealed partial class QuorumImport(
         foreach (var section in new[] { _device, _heuristics })
             Omit(section, "sync_timeout", "'timeout' applies to changes of membership too");
         var timeout = ConsumeMilliseconds(_device, "timeout", WitnessOptions.DefaultTimeout);
+
+        // The arbiter's certificate is not known yet, so its fingerprint is a placeholder of 64 zeros.
         return new QuorumDeviceOptions(
             new ArbiterAddress(host, Fingerprint: new string('0', 64)),
             isLms ? DeviceAlgorithm.Lms : DeviceAlgorithm.FfSplit)

@@ -16,12 +16,13 @@ public sealed record RecordedAction(string Resource, string Action, TimeSpan Too
     internal static RecordedAction[] ReadAll(string cib, ClusterConfiguration cluster) =>
     [
         .. from operation in XDocument.Parse(cib).Descendants("lrm_rsc_op")
+           // The id of a clone's instance has the suffix ":N".
            let resource = NameSanitizer.Sanitize(GetAttribute(operation.Parent, "id").Split(':')[0])
            let action = GetAttribute(operation, "operation")
            let durationMs =
                uint.TryParse(GetAttribute(operation, "exec-time"), CultureInfo.InvariantCulture, out var ms) ? ms : 0
            where durationMs > 0 && cluster.FindResource(resource) >= 0 && IsSuccessful(operation)
-           where action != "monitor" || GetAttribute(operation, "interval") != "0"
+           where action != "monitor" || GetAttribute(operation, "interval") != "0" // A probe has the interval zero.
            select new RecordedAction(resource, action, TimeSpan.FromMilliseconds(durationMs)),
     ];
 

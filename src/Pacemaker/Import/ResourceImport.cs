@@ -84,9 +84,11 @@ internal sealed class ResourceImport(
     {
         var inner = UniqueImport.ToContainerGroup(bundle, container);
         UniqueImport.ReportLosses(bundle, container, ledger);
-        // A bundle normally becomes separate instances. But only an anonymous clone lets a resource be colocated with
-        // any one instance, as an address is with a replica of HAProxy. So a bundle that is the primary side of such a
-        // colocation becomes an anonymous clone, if its replicas are identical and each can have a node to itself.
+
+        // A bundle normally becomes separate instances. But Ocf can colocate a resource with "any one instance" only if
+        // the instances form an anonymous clone. An example is an IP address that must run with some replica of
+        // HAProxy. So a bundle that another resource is colocated with becomes an anonymous clone, provided that its
+        // replicas are identical and each can have a node to itself.
         var isClone = UniqueImport.AreReplicasIdentical(container) && container.Replicas <= nodes.All.Count
             && input.Colocations.Any(each => each.Primary == bundle.Id && each.Score > 0);
         CloneOptions? cloneOptions = isClone
@@ -113,6 +115,7 @@ internal sealed class ResourceImport(
     /// </summary>
     private void AddInstances(UniqueClone clone, ResourceDefinition inner)
     {
+        // Instances cannot migrate, so turn that off once in the pattern, which gives one remark instead of one each.
         if (clone.Pattern.Members.Any(member => member.AllowsMigration))
             clone = clone with { Pattern = WithoutMigration(clone.Pattern, UniqueCloneText.Instances(clone).First()) };
         foreach (var instance in UniqueCloneText.Instances(clone)) Add(instance);
@@ -149,16 +152,19 @@ internal sealed class ResourceImport(
         var isUnique = meta.ConsumeBoolean("globally-unique", defaultValue: false);
         var cloneOptions = isUnique ? null : ReadAnonymousCloneOptions(meta, isPromotable);
         if (TranslateGroup([inner, clone], cloneOptions, isPromotable) is not { } group) return;
-        // Ocf's limits are at least one, so a limit of zero becomes a stopped or unpromoted clone.
+
+        // Ocf's limits are at least one. So a clone with no instances becomes a stopped clone, and a clone with no
+        // promoted instances becomes one that stays unpromoted.
         if (meta.ConsumeScore("clone-max", defaultValue: 1) == 0)
             group = group with { Started = false, StaysUnpromoted = false };
-        if (isPromotable && group.Started
-            && (meta.ConsumeScore(PromotedMaxOption, defaultValue: 1) == 0
-                || meta.ConsumeScore(PromotedNodeMaxOption, defaultValue: 1) == 0))
-            group = group with { StaysUnpromoted = true };
+        if (isPromotable && group.Started && ForbidsPromotion(meta)) group = group with { StaysUnpromoted = true };
         if (isUnique) AddUnique(UniqueImport.CreateClone(group, meta, nodes.All.Count, isPromotable), inner, meta);
         else Add(group);
     }
+
+    private static bool ForbidsPromotion(Attributes meta) =>
+        meta.ConsumeScore(PromotedMaxOption, defaultValue: 1) == 0
+        || meta.ConsumeScore(PromotedNodeMaxOption, defaultValue: 1) == 0;
 
     /// <summary>
     /// Reads the options of an anonymous clone. Pacemaker also runs at most one instance per node, so clamping higher
