@@ -94,7 +94,7 @@ internal sealed class StateSpaceTracker(Func<string, StateProcedure?> findOwner)
         _bytesInReserves = 0;
     }
 
-    /// <summary>Returns the bytes that a candidate uses of the election reserve; zero if its text is too long.</summary>
+    /// <summary>Returns the bytes that a candidate uses of the reserve; zero if its text is too long.</summary>
     private static int CountCandidateBytes(string key, string text)
     {
         var textBytes = Encoding.UTF8.GetByteCount(text);
