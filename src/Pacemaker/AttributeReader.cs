@@ -34,7 +34,7 @@ internal sealed class AttributeReader
 
     public Rule ReadRule(CibElement element) => new(
         element.Id,
-        element.Word("boolean-op", "and", "or") == "or",
+        element.Word("boolean-op", "and", "or") == "or", // Whether any one condition suffices.
         ReadScore(element),
         element["score-attribute"],
         ReadRole(element, "role"),
@@ -48,7 +48,8 @@ internal sealed class AttributeReader
     public static Role ReadRole(CibElement element, string name)
     {
         var role = element.Value(name, CibValue.ParseRole) ?? default;
-        // In a cluster file only a monitor can have the role Stopped. Anywhere else, mark the attribute as not used.
+        // In Ocf's cluster file, only a monitor can have the role Stopped. On any other element, mark the attribute as
+        // ignored, so that an import accounts for it.
         if (role == Resources.Scheduling.Role.Stopped && element.Name != "op") element.IgnoreAttributes(name);
         return role;
     }

@@ -5,8 +5,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// An XML element of a CIB that tracks which of its attributes and children have been read. Whatever no reader has
-/// read is reported as unsupported, so nothing is dropped silently.
+/// An XML element of a CIB (Pacemaker's configuration and status) that tracks which of its attributes and children have
+/// been read. Whatever no reader has read is reported as unsupported, so nothing is dropped silently.
 /// </summary>
 internal sealed class CibElement(string kind, int line, CibElement? parent, CibAttribute[] attributes)
 {
@@ -108,7 +108,8 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     }
 
     /// <summary>
-    /// Marks attributes as ignored, because no plan depends on them. An import still has to account for them.
+    /// Marks attributes as ignored: they are not reported as unsupported, because no plan depends on them. They stay in
+    /// <see cref="UnreadAttributes"/>, so that an import can report them.
     /// </summary>
     public CibElement IgnoreAttributes(params ReadOnlySpan<string> names)
     {

@@ -9,15 +9,16 @@ namespace Ocf.Resources;
 /// client gets only reports that have arrived after its request.
 /// </summary>
 /// <remarks>
-/// A finding is a warning that a node reports, with its remedy. A notice is a finding that only informs. Members of an
-/// earlier release send a <c>WarningsReport</c> with plain sentences in place of a <c>FindingsReport</c>.
+/// A finding is a warning that a node reports, with its remedy. A notice is a finding that only informs. A member asks
+/// with <c>WarningsWanted</c>, and gets a <c>FindingsReport</c>. If the view has a member of an earlier release, the
+/// answer is a <c>WarningsReport</c> with plain sentences instead.
 /// </remarks>
 internal sealed class FindingsExchange(ManagerView view)
 {
     // The latest report of each member, by node index.
     private readonly SortedDictionary<int, Report> _reports = [];
 
-    // The members that were asked in this view and have not answered, and when they may be asked again.
+    // The members that were asked in this view and have not answered. They are not asked again before Until.
     private (ViewId View, NodeSet Nodes, Instant Until) _pendingQuery;
 
     /// <summary>

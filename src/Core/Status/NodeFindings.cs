@@ -77,8 +77,8 @@ internal sealed class NodeFindings(HostFacts host)
         .Select(each => each.Form == FindingForm.OfCluster ? each : each with { Node = LocalNodeName });
 
     /// <summary>
-    /// Findings about unsupported calls. They come from attributes, which every member knows, so members do not report
-    /// them to each other.
+    /// Findings about clients' calls that Ocf does not support. Such calls are recorded in node attributes, which every
+    /// member knows, so members do not report these findings to each other.
     /// </summary>
     public IEnumerable<Finding> UnsupportedCalls => WithLocalNode(
         from each in Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? []
@@ -95,8 +95,8 @@ internal sealed class NodeFindings(HostFacts host)
     public IEnumerable<Finding> FindImpairedPeers(NodeSet members) => WithLocalNode(
         from watch in Stack.Components.OfType<LivenessWatch>()
         from peer in watch.Peers
-        // Ignore IsOneWay: the peer's last heartbeat may predate this node's start, and a link that really is one-way
-        // leaves the peer silent.
+        // Judge the peer as if its link were not one-way. That flag may be wrong, because the peer's last heartbeat may
+        // predate this node's start. A link that really is one-way is still noticed, because the peer falls silent.
         where peer with { IsOneWay = false } is { Condition: PeerCondition.Alive or PeerCondition.Dead, IsWell: false }
             && Cluster.FindNode(peer.Node) is { } node && members.Contains(node)
         select PeerImpaired.About(peer.Node, $"{(peer.IsHeard ? "impaired but " : "")}{peer.Verdict}"));
@@ -109,7 +109,8 @@ internal sealed class NodeFindings(HostFacts host)
     public IReadOnlyList<Finding> SelectForReport(NodeSet members, int maxCount)
     {
         Finding[] all = [.. LocalFindings, .. FindImpairedPeers(members)];
-        // Rank the findings within their code, and sort by that rank. Each keeps its position in the full list.
+        // Number the findings of each code from zero, and sort by that rank. Each entry remembers its position in the
+        // full list, so that the original order can be restored.
         var groupsByCode = all.Index().GroupBy(each => each.Item.Code);
         var withRankInCode = groupsByCode.SelectMany(
             sameCode => sameCode.Take(MaxPerCode).Select((entry, rank) => (Entry: entry, Rank: rank)));

@@ -26,8 +26,10 @@ public sealed class StatusBuilder
     // The current view; null if this node has none.
     private readonly View? _view;
 
-    // The nodes of the view, including the remote nodes, and those of them whose resources are known.
+    // The nodes of the view, including the remote nodes.
     private readonly NodeSet _members;
+
+    // The nodes of the view that have reported the state of their resources.
     private readonly NodeSet _reported;
 
     /// <param name="cluster">The configuration that the manager has applied.</param>
@@ -76,6 +78,8 @@ public sealed class StatusBuilder
     {
         var targets = new ServiceTargetCalculator(_cluster);
         var schedule = default(ClusterSchedule);
+
+        // Tickets and placement are known only if all members have reported, and this node can plan.
         if (_reported == _members
             && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
         {
@@ -224,7 +228,7 @@ public sealed class StatusBuilder
         var pending = fencer.Pending.Select(
             node => new FenceLine(
                 _cluster.NameOf(node), name, Executor: "", Device: "", Attempt: 0, FenceLine.Pending, fencer.Reason));
-        // The places say why the group does or does not run on each node.
+        // For the group to be explained, the "places" say why it does or does not run on each node.
         var places = _cluster.FindGroupWith(explainedId) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
         var attributes = Stack.Components.OfType<IAttributes>().FirstOrDefault()?.All.Changes ?? [];
         return ReadBasicDetails() with

@@ -14,7 +14,7 @@ internal sealed class StatusComponent(ManagerView view, ClusterOverview overview
 
     /// <summary>
     /// Whether an event is for this component. That includes a new switchover without a target, because the target is
-    /// chosen from a current overview before the manager gets the command.
+    /// chosen from a current overview before the manager gets the command. An empty <c>Node</c> means no target.
     /// </summary>
     public static bool HandlesEvent(Event @event) => @event
         is GetStatus or GetHealthFacts or GetDatabases or GetConfiguredCib or PreviewRequest or StatusOverdue

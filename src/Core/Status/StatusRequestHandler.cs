@@ -22,8 +22,8 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
 
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
 
-    // Each request is queued with the number of query rounds begun, and of findings reports received, before it
-    // arrived. Only later rounds and reports may answer it. Due is when it is answered even without them.
+    // Each request is queued with two counts from the moment of its arrival: the query rounds begun, and the findings
+    // reports received. Only later rounds and reports may answer it. At its deadline it is answered without them.
     private readonly Queue<(HostedRequest Request, long Round, long Arrivals, Instant Due)> _waiting = new();
 
     public FindingsExchange Exchange { get; } = new(view);
@@ -55,9 +55,9 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     }
 
     /// <summary>
-    /// Answers a request for selected resources without asking other members. That is not done if one of the resources
-    /// is promoted here, or runs here and is not an anonymous clone, because only the other members could tell whether
-    /// it is active twice.
+    /// Tries to answer a request for selected resources without asking other members. That is impossible if one of the
+    /// resources is promoted here, or runs here and is not an anonymous clone, because only the other members could
+    /// tell whether it is active twice.
     /// </summary>
     private bool TryAnswerLocally(Instant now, HostedRequest request, Effects effects)
     {
@@ -96,7 +96,7 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
             else Answer(next.Request, next.Arrivals, now, effects);
         }
 
-        // Begin another round of queries if the newest request still needs one.
+        // Begin another round of queries if the newest request still needs one. The coordinator (IsHead) never does.
         if (_waiting.Count > 0 && !view.IsHead && !overview.IsGathering && !HasReportsAfter(_waiting.Last().Round))
             overview.RequestReports(effects);
     }

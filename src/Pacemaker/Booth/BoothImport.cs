@@ -129,8 +129,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         };
         var oneSecond = TimeSpan.FromSeconds(1);
         var handoverTime = 2 * (updatedCluster.Timing.Token + updatedCluster.Timing.Consensus);
-        // The default of 'renewal-freq' is half of 'expire' as written, and the minimum of 'expire' depends on it in
-        // turn. So 'expire' is read twice, first without a minimum.
+        // 'expire' is read twice. The default of 'renewal-freq' is half of 'expire' as written, so the first reading
+        // applies no minimum. The second applies the minimum, which depends on 'renewal-freq'.
         var writtenExpire = ReadTime("expire", DefaultExpire, minimum: default, reason: "");
         var renewal = ReadTime("renewal-freq", writtenExpire / 2, oneSecond, "that is the least");
         var expire =

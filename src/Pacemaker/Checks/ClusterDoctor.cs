@@ -56,15 +56,15 @@ public static class ClusterDoctor
     ];
 
     /// <summary>
-    /// The checks that are skipped for Ocf's cluster files. The file reader already reports the first two, and the
-    /// others are not mistakes in Ocf.
+    /// The checks that are skipped for Ocf's cluster files. The file reader already reports order cycles and roles
+    /// without promotion, and the other two are not mistakes in Ocf.
     /// </summary>
     private static readonly Check[] OnlyForCib =
         [OrderCycle.Check, RoleWithoutPromotion.Check, DuplicateMonitor.Check, UnwatchedRole.Check];
 
     /// <summary>
-    /// Runs all checks on a CIB and, if given, a <c>corosync.conf</c>. Returns the findings in the order of their
-    /// positions, with those in the CIB first.
+    /// Runs all checks on a CIB (Pacemaker's XML configuration) and, if given, a <c>corosync.conf</c>. Returns the
+    /// findings in the order of their positions, with those in the CIB first.
     /// </summary>
     /// <exception cref="XmlException">The text is no CIB.</exception>
     public static IReadOnlyList<Finding> Examine(
@@ -102,7 +102,8 @@ public static class ClusterDoctor
                from mistake in check.FindInModel(model)
                // A fence device is a resource only in a CIB.
                where mistake.Site.Resource is not { IsFenceDevice: true }
-               // Each instance of a unique clone may have its own address, so that check applies to all of them.
+               // Report a mistake in a unique clone only for its first instance. The check of addresses is the
+               // exception, because each instance may have its own address.
                where check == AddressOfNode.Check || !RepeatsFirstInstance(mistake.Site, cluster)
                select (check.Kind, mistake);
     }

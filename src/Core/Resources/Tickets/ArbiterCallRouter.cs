@@ -6,15 +6,15 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Routes the arbiter calls of one ticket. A call to an arbiter that does not answer this node is also relayed through
-/// a member that it does answer. The ticket client gets exactly one reply for each call, or one arbiter could count as
-/// a majority.
+/// Routes the arbiter calls of one ticket. If an arbiter does not answer this node, each call to it is also relayed
+/// through a member that can reach it. The ticket client gets exactly one reply for each call. With two replies, a
+/// single arbiter could count as a majority.
 /// </summary>
 internal sealed class ArbiterCallRouter(TicketClient client)
 {
     private readonly List<OpenCall> _openCalls = [];
 
-    // By the name of an arbiter: why the last direct call has failed.
+    // By arbiter key (see GetArbiterKey): why the last direct call has failed. An answer removes the entry.
     private readonly SortedDictionary<string, string> _lastFaults = new(StringComparer.Ordinal);
 
     // By node index, in this view: a bit for each arbiter that does not answer that peer.
@@ -23,7 +23,7 @@ internal sealed class ArbiterCallRouter(TicketClient client)
     // By the id of this node's call: the peer and request for which it is relayed.
     private readonly SortedDictionary<long, (NodeId From, TicketRelayWanted Wanted)> _relayedCalls = [];
 
-    /// <summary>A bit for each arbiter that does not answer this node. See <see cref="SharedTicket"/>.</summary>
+    /// <summary>A mask in which bit i is set if the ticket's arbiter number i does not answer this node.</summary>
     public int UnreachableMask =>
         client.Ticket.Arbiters.Select((each, i) => _lastFaults.ContainsKey(GetArbiterKey(each)) ? 1 << i : 0).Sum();
 
@@ -51,15 +51,17 @@ internal sealed class ArbiterCallRouter(TicketClient client)
         _openCalls.Add(openCall);
         effects.Ask(call);
         if (!_lastFaults.ContainsKey(GetArbiterKey(call.Arbiter))) return;
-        // A peer that has not reported yet is assumed not to reach the arbiter.
+
+        // Choose among the peers that reach the arbiter. A peer that has not reported yet is assumed not to.
         var arbiterBit = 1 << client.Ticket.Arbiters.ToList().IndexOf(call.Arbiter);
         var usableRelays = relays.Select(node => node)
             .Where(node => (_unreachableMaskByPeer.GetValueOrDefault(node.Index, arbiterBit) & arbiterBit) == 0)
             .ToList();
         if (usableRelays.Count == 0) return;
 
-        // Rotate among the relays, because one that hangs cannot report it.
-        var relay = usableRelays[(int)(now.Ticks / call.Timeout.Ticks % usableRelays.Count)];
+        // Move on to the next relay after each timeout period, because a relay that hangs cannot report that it does.
+        var periodNumber = now.Ticks / call.Timeout.Ticks;
+        var relay = usableRelays[(int)(periodNumber % usableRelays.Count)];
         openCall.RelayDeadline = now + call.Timeout;
         effects.Send(
             relay, new TicketRelayWanted(view, call.Id, GetArbiterKey(call.Arbiter), (TicketRequest)call.Request));
@@ -103,14 +105,16 @@ internal sealed class ArbiterCallRouter(TicketClient client)
     }
 
     /// <summary>
-    /// Delivers the failures of direct calls. Such a call can fail at once, so its failure counts only after the
-    /// relay's timeout.
+    /// Delivers the failures of direct calls. A direct call can fail at once while the relay is still working on the
+    /// same call, so the failure is delivered only after the relay's deadline.
     /// </summary>
     public void Advance(Instant now)
     {
         foreach (var openCall in _openCalls)
             if (openCall.Failure is { } failure && now >= openCall.RelayDeadline)
                 Deliver(now, openCall, failure);
+
+        // A call stays open until its direct attempt has ended, even if the relay's answer was already delivered.
         _openCalls.RemoveAll(each => each is { IsDelivered: true, Failure: not null });
     }
 

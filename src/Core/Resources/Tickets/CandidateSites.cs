@@ -8,21 +8,27 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class CandidateSites
 {
-    // By site: how much of the ticket's resources it could not run (see TicketUse), and when that report expires.
+    // By site: its last reported shortfall, and when that report expires. The shortfall measures how many of the
+    // ticket's resources the site could not run (see TicketUse).
     private readonly SortedDictionary<string, (int Shortfall, Instant Until)> _reports = new(StringComparer.Ordinal);
 
-    // No candidates are named before this time. A handover could overtake a command from a node of release 0.2.0, so
-    // each request of such a node postpones it.
+    // No candidates are named before this time, so that no holder hands the ticket over. Each request from a node of
+    // release 0.2.0 postpones the time, because a handover could override an operator's command given at such a node.
     private Instant _hiddenUntil;
 
     public void RecordRequest(Instant now, string site, TicketRequest request)
     {
-        // Silence is the time without a request after which the sender counts as ended. Release 0.2.0 leaves it at
-        // zero. A report stays valid for two such periods.
-        if (request.Silence == TimeSpan.Zero)
+        // Silence is the time without a request after which the sender counts as ended. Release 0.2.0 leaves it zero.
+        var isFromOldRelease = request.Silence == TimeSpan.Zero;
+        if (isFromOldRelease)
+        {
             _hiddenUntil = now + request.Reservation;
+        }
         else if (request.Stance != TicketStance.Watches)
+        {
+            // Only a site's coordinator reports; its other members just watch. A report lasts two silence periods.
             _reports[site] = (request.Shortfall, now + request.Silence + request.Silence);
+        }
     }
 
     /// <summary>Returns the other sites that have recently reported that they could use the ticket.</summary>

@@ -38,7 +38,8 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
     // When the lessee of the current reservation last asked.
     private Instant _lesseeLastHeardAt = knownSince;
 
-    // While other lessees keep asking under the holder's name: the period in which that is reported as a clone.
+    // The period during which a clone of the holder is reported. Requests from another lessee under the holder's name
+    // begin and extend it.
     private (Instant From, Instant Until) _clonePeriod;
 
     // The last holder, if its last request reported that it cannot use the ticket.
@@ -70,6 +71,8 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         var previousRecord = Record;
         _reservationBySite[site] = request.Reservation;
         _candidates.RecordRequest(now, site, request);
+
+        // The quarantine lasts for the longest reservation time that any site asks for.
         var remainingQuarantine = _knownSince + _reservationBySite.Values.Max() - now;
         if (Record.IsQuarantined && remainingQuarantine <= TimeSpan.Zero)
         {
@@ -96,14 +99,14 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         {
             TicketAction.Acquire => request.Term == Record.Term && MayAcquire(now, site, request),
 
-            // A lease may be renewed if the ticket is free here or reserved for the sender. It may also if it is
-            // reserved for the site without a lessee: the site has just reached protocol level 4, and now names one.
+            // A lease may be renewed if the ticket is free at this arbiter, or is reserved for the sender. So may a
+            // reservation for the sender's site without a lessee, made before the site reached protocol level 4.
             TicketAction.Renew => Record.Holder == "" || IsHeldBy(site, request)
                 || (Record.Holder == site && Record.Lessee == 0),
             _ => false,
         };
         if (isLeased) Reserve(now, site, request);
-        // Only a coordinator's request counts; the site's other members merely watch.
+        // Note whether the holder can run the ticket's resources. Only its coordinator says so; other members watch.
         if (Record.Holder == site && request.Stance != TicketStance.Watches)
             _idleSite = request.Shortfall >= TicketUse.Unusable ? site : null;
         if (Record != previousRecord && Record.Term != TicketTerm.None) effects.Write(Record);
@@ -116,12 +119,12 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
             Record.Holder,
             Record.HeldIn,
             isLeased,
-            MayAcquire(now, site, request),
-            Record.IsQuarantined ? remainingQuarantine : TimeSpan.Zero,
-            siteThatNeverAsked,
-            siteWithOtherTimes,
+            IsAvailable: MayAcquire(now, site, request),
+            Quarantine: Record.IsQuarantined ? remainingQuarantine : TimeSpan.Zero,
+            Unseen: siteThatNeverAsked,
+            Differing: siteWithOtherTimes,
             Record.Lessee,
-            IsCloneAskingAt(now),
+            HasCopy: IsCloneAskingAt(now),
             Record.IsQuarantined ? [] : _candidates.GetOtherCandidates(site, now),
             IsHolderIdle: Record.Holder == _idleSite);
     }
@@ -154,10 +157,10 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
     }
 
     /// <summary>
-    /// Whether the current reservation lets the sender have the ticket. If it is for another lessee of the sender's
-    /// site, there are two ways to replace that lessee. The sender may name it as its predecessor, which it gave up at
-    /// a clean shutdown. Or the lessee has fallen silent, and the sender has restarted and found the resources running.
-    /// Silence alone is not enough, because the lessee may only be isolated, and still run the resources elsewhere.
+    /// Whether the current reservation lets the sender have the ticket. A reservation for another lessee of the
+    /// sender's site can be taken over in two cases. In the first, the sender gave that lessee up at a clean shutdown,
+    /// and names it as its predecessor. In the second, that lessee has fallen silent, and the sender has restarted and
+    /// found the resources running. Silence alone is not enough: the lessee may be isolated and still run them.
     /// </summary>
     private bool IsFreeFor(Instant now, string site, TicketRequest request)
     {
@@ -179,8 +182,8 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         var isChosenSite = Record.Term.Site == site;
         var wasHeldInThisTerm = Record.HeldIn == Record.Term;
         var needsNoWait = isChosenSite || wasHeldInThisTerm || Record.Term.IsHandover;
-        return needsNoWait
-            || (now >= _termOpenedAt + _reservationBySite[site] && now >= _reservedUntil + _reservationBySite[site]);
+        if (needsNoWait) return true;
+        return now >= _termOpenedAt + _reservationBySite[site] && now >= _reservedUntil + _reservationBySite[site];
     }
 
     /// <summary>

@@ -1,10 +1,11 @@
 namespace Ocf.Resources;
 
-/// <summary>
-/// Tracks the lessees of this site: the random ids under which it may hold a ticket. A clone or a restored backup has
-/// the site's name and all its stored data, so a reservation names a lessee too. Each incarnation generates one, and
-/// nodes learn those of the others in their views. None is stored while it is in use, so no copy of a disk has it.
-/// </summary>
+/// <summary>Tracks the lessees of this site: the random ids under which it may hold a ticket.</summary>
+/// <remarks>
+/// A clone or a restored backup of a site has the same name and stored data as the original. To tell them apart, an
+/// arbiter reserves a ticket for a site name and a lessee together. Each incarnation of a node generates a lessee, and
+/// learns the lessees of the other nodes in its view. A lessee in use is never stored, so no copy of a disk has it.
+/// </remarks>
 /// <param name="ownLessee">The lessee of this incarnation.</param>
 internal sealed class SiteLessees(ulong ownLessee)
 {

@@ -65,7 +65,9 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
 
     public string Id => Client.Ticket.Id;
 
-    /// <summary>The nodes that are idle, and will start nothing by a lease of an earlier term.</summary>
+    /// <summary>
+    /// The nodes that have reported being idle in the current term. They will start nothing under an earlier lease.
+    /// </summary>
     public NodeSet DrainedNodes => _idleTermByNode
         .Where(each => each.Value == Client.Term)
         .Aggregate(NodeSet.Empty, (nodes, each) => nodes + new NodeId((byte)each.Key));
@@ -76,7 +78,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         {
             foreach (var fault in Client.Faults.Union(Router.Faults).Order(StringComparer.Ordinal))
                 yield return ArbiterUnreachableFinding.About(Id, fault);
-            // Differing names a site with another reservation time. HasCopy says that a clone asks as the holder.
+            // In an arbiter's answer, Differing names a site with another reservation time. HasCopy means that a clone
+            // of the holding site also asks for the ticket.
             if (Client.Answers.FirstOrDefault(each => each.Differing != "") is { Differing: var otherSite })
                 yield return TimesDifferFinding.About(Id, otherSite);
             var isCloneAsking = Client.Answers.Any(each => each.HasCopy && each.Holder == site);
@@ -140,6 +143,8 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
         // The grace period ends as soon as the site has a lease again, or another site is known to hold the ticket.
         if (now < Client.Lease.Until || Client.IsHeldElsewhere) _graceUntil = default;
         IsInheriting = isRunning && now < _graceUntil;
+
+        // The site inherits if it has no lease and any of its nodes inherits. It then polls at once, to get a lease.
         var isSiteInheriting = now >= Client.Lease.Until && (IsInheriting || !_inheritingPeers.IsEmpty);
         if (isSiteInheriting && !Client.IsInheriting) Client.PollSoon();
         Client.IsInheriting = isSiteInheriting;

@@ -4,6 +4,10 @@ namespace Ocf.Resources;
 /// Executes an operator's grant or revocation in two rounds of arbiter calls: the first reads the current term, and the
 /// second writes the next.
 /// </summary>
+/// <remarks>
+/// A term is the version of the ticket's assignment. The client's <c>Term</c> is the latest that a majority of the
+/// arbiters has, and its <c>NewestTerm</c> is the latest that it has seen or proposed.
+/// </remarks>
 internal sealed class TicketChange(string site, TicketClient client, ChangeTicket request)
 {
     private bool _hasStartedFirstRound;
@@ -47,28 +51,32 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
     {
         if (client.Answers.Count < client.Ticket.Majority)
             return Refuse($"no majority of the arbiters answers ({ResourceStatus.TruncateReason(client.Faults[0])})");
-        // A holder counts only if it holds the ticket in the newest term.
+        // A holder counts only if it holds the ticket in the newest term. An empty name means no holder.
         var holder = client.Answers.Any(each => each.Holder == client.Holder && each.HeldIn == client.NewestTerm)
             ? client.Holder
             : "";
         var isInRequestedState = request.IsGrant ? holder == site : !client.Term.IsGrant;
         if (client.Term == client.NewestTerm && isInRequestedState)
             return new OrderAnswered(OperatorOutcome.Done, Why: "", WasSoAlready: true);
+
+        // A revocation needs no further check.
         if (!request.IsGrant) return null;
         if (holder != "" && holder != site)
             return Refuse($"the site '{holder}' holds it; first run: ocf ticket revoke {request.Ticket}");
-        if (client.NewestTerm != TicketTerm.None || request.IsForced) return null;
+        var isFirstGrant = client.NewestTerm == TicketTerm.None;
+        if (!isFirstGrant || request.IsForced) return null;
         return FindConfigurationMismatch() is { } mismatch
             ? Refuse($"the first grant checks that all sites have the same ticket, and {mismatch}; --force skips that")
             : null;
     }
 
     /// <summary>
-    /// Returns why the sites may not all have the same ticket, or null. If each arbiter has seen each site with the
-    /// same count, all sites have the same arbiters.
+    /// Returns why the sites may not all have the same ticket configuration, or null if they do. They have the same
+    /// arbiters if every arbiter has been asked by every site, and all have named the same number of arbiters.
     /// </summary>
     private string? FindConfigurationMismatch()
     {
+        // Unseen and Differing each hold the name of a site, or are empty.
         if (client.Faults is [var fault, ..])
             return $"an arbiter does not answer ({ResourceStatus.TruncateReason(fault)})";
         if (client.Answers.FirstOrDefault(each => each.Unseen != "") is { } incompleteAnswer)

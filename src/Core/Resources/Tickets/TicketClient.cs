@@ -49,7 +49,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>How many times faster than normal the arbiters are polled while the site is inheriting.</summary>
     private const int InheritingPollFactor = 4;
 
-    /// <summary>How many more vacant rounds a site waits than the site ranked before it.</summary>
+    /// <summary>How many more vacant rounds a site waits than the site ranked before it, before it acquires.</summary>
     private const int RoundsPerRank = 2;
 
     /// <summary>The cap on the count of vacant rounds, which exceeds the wait of the last rank.</summary>
@@ -59,10 +59,11 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     private Round? _round;
     private TicketAction _lastAction;
 
-    // The rounds in a row in which a majority would have let this site acquire the ticket.
+    // The number of consecutive "vacant" rounds, in which a majority would have let this site acquire the ticket.
     private int _vacantRounds;
 
-    // Whether a reservation without a lessee is this site's. An arbiter of release 0.2.0 stores no lessee.
+    // Whether a reservation that has this site's name but no lessee was made by this cluster. An arbiter of release
+    // 0.2.0 stores no lessee.
     private bool _hasReserved;
 
     // Whether this node has given up its lessee, after which it only queries.
@@ -215,10 +216,11 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
             Lessees.Predecessor, Shortfall);
         _hasReserved |= action == TicketAction.Acquire;
 
-        // A renewal counts only if it succeeds before the lease ends. An arbiter that has lost its store accepts any
-        // renewal, which proves nothing once the lease has had a gap. An acquisition counts only within acquire-after.
-        // A slower one could rely on an arbiter that was wiped after it answered, and has since renewed another site's
-        // lease.
+        // A renewal counts only if it succeeds before the lease ends, because an arbiter that has lost its store
+        // accepts any renewal, even of a lease that has expired.
+        //
+        // An acquisition counts only if it succeeds within acquire-after. In a longer round, an arbiter could answer,
+        // be wiped, and renew another site's lease, before the last answer of the majority arrives.
         var deadline = action == TicketAction.Renew ? Lease.Until : now + Ticket.AcquireAfter;
         var firstCallId = lastCallId + 1;
         _round = new Round(firstCallId, request, deadline, now + Ticket.Expire, Ticket.Arbiters, Lease.Until);
@@ -266,7 +268,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         if (round.Request.Action == TicketAction.Release) ReleasedTerm = round.Request.Term;
 
         // If another site holds the ticket and this round has not extended the lease, drop the lease. Either it was
-        // released, or a clock has stood still so that the lease has lasted too long; dropping it then limits the harm.
+        // released, or a clock has stood still and the lease has lasted too long. Dropping it then limits the harm.
         if (IsHeldElsewhere && Lease.Until == round.PreviousLeaseEnd) Lease = (Lease.Term, default);
         if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _hasReserved = false;
         _vacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
@@ -318,7 +320,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var renewOrQuery = isRenewalDue ? TicketAction.Renew : TicketAction.Query;
         if (state == LeaseState.Held) return renewOrQuery;
         // The holder goes first, then the site that the term names, then the others in their configured order.
-        var rank = Holder == site ? 0 : Ticket.Sites.OrderBy(each => each != Term.Site).ToList().IndexOf(site);
+        var sitesInTurn = Ticket.Sites.OrderBy(each => each != Term.Site);
+        var rank = Holder == site ? 0 : sitesInTurn.ToList().IndexOf(site);
         if (Term.IsGrant && _vacantRounds > RoundsPerRank * rank && ShouldAcquire()) return TicketAction.Acquire;
         // Release as long as any arbiter still has a reservation of this cluster from an earlier term.
         if (duty == TicketDuty.Release
@@ -339,7 +342,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         if (isGrantedHere && !IsMajority(each => each.HeldIn == Term)) return true;
         if (Shortfall >= TicketUse.Unusable || Successor is not null) return false;
         // Leave the ticket to the target of a handover if that site is as good as this one.
-        return !(Term.IsHandover && Candidates.Contains(new CandidateSite(Term.Site, Shortfall)));
+        var isHandedToEqualSite = Term.IsHandover && Candidates.Contains(new CandidateSite(Term.Site, Shortfall));
+        return !isHandedToEqualSite;
     }
 
     private void ExtendLease(TicketTerm term, Instant until, ulong holdingLessee)

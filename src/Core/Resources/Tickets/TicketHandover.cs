@@ -3,13 +3,18 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Decides when the holder of a ticket hands it over to another site. A handover only begins a new term, as an
-/// operator's grant does, so the rules of a planned move keep the sites exclusive whatever is decided here.
+/// Decides when the holder of a ticket hands it over to another site. A handover only begins a new term (a new version
+/// of the ticket's assignment), as an operator's grant does. So a wrong decision here cannot let two sites run at once.
 /// </summary>
 /// <remarks>
-/// A site's shortfall is the number of the ticket's resources that it could not run, and a better site is one with a
-/// lower shortfall. The service is those resources. A streak is a series of handovers after none of which the service
-/// has run for long. A lease is draining once a later term is known: the site stops the resources and releases it.
+/// <para>
+/// The "service" is the resources that depend on the ticket. A site's "shortfall" is how many of them it could not run,
+/// and a "better" site has a lower shortfall.
+/// </para>
+/// <para>
+/// A "streak" is a series of handovers during which the service never ran for long. A lease is "draining" once a later
+/// term is known: the site stops the resources, and then releases the lease.
+/// </para>
 /// </remarks>
 internal sealed class TicketHandover(string site, TicketClient client)
 {
@@ -54,6 +59,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
         var id = client.Ticket.Id;
         var state = client.GetLeaseStateAt(now);
         // Warn if a granted ticket would be of no use here, or if this site holds it and cannot run all resources.
+        // Missing names a resource that cannot run here.
         if (state == LeaseState.None && client.Term.IsGrant
             && _use is { Shortfall: TicketUse.Unusable, Missing: not "" })
             return NotUsableFinding.About(id, _use.Missing);
@@ -88,6 +94,8 @@ internal sealed class TicketHandover(string site, TicketClient client)
         if (isHeld && use.IsServing) _servingSince ??= now;
         else _servingSince = null;
         if (_servingSince is { } since && now - since >= StableServiceTime) _stableServiceTerm = client.Term;
+
+        // Forget the better site if this site has no lease or runs the service, or if none was seen for a while.
         var isSightingOutdated = _betterSiteSeen is { } seen && now - seen.Last > client.Ticket.Expire;
         if (!isHeld || use.IsServing || isSightingOutdated) _betterSiteSeen = null;
         var mayHandOver = isHeld && mayAct && use.MayMove && Streak < MaxStreak;

@@ -256,8 +256,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
     /// <summary>
     /// Gives up the lessees when the last node of the site leaves, and stores them, so that the node can take over the
-    /// reservations when it returns. As for a planned move, every other node must be off, and this one must have
-    /// stopped its resources.
+    /// arbiters' reservations when it returns. This is safe only if every other node is off, and this node has stopped
+    /// its resources.
     /// </summary>
     private void EndLessees(Effects effects)
     {
@@ -287,7 +287,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     }
 
     /// <summary>
-    /// Applies a new configuration. A node that skips revisions may find a different ticket under a name that it knows.
+    /// Applies a new configuration. A ticket keeps its state only if it is really the same one: a node that has skipped
+    /// revisions may find a different ticket under a name that it knows.
     /// </summary>
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
@@ -331,7 +332,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
             _answeredInView += from;
             _answeredInExchange += from;
         }
-        // Answer an opening, which has no echo, with the second message, and the second with the last.
+        // Only an opening has no echo. The answer to an opening is the second message, and the answer to that is last.
         if (!shared.IsLast)
             effects.Send(from, CreateSharedMessage(shared.View, shared.SentAt, isLast: askedAt is not null));
     }
@@ -386,8 +387,12 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     {
         // Only the coordinator announces a changed lease, and unreachable arbiters matter only if there are relays.
         var state = _tickets.Select(each => (
-            each.Client.Term, IsCoordinator ? each.Client.Lease.Until : default, _idleTicketIds.Contains(each.Id),
-            each.Client.Lessees.Current, each.IsInheriting, Relays.IsEmpty ? 0 : each.Router.UnreachableMask));
+            each.Client.Term,
+            Until: IsCoordinator ? each.Client.Lease.Until : default,
+            IsIdle: _idleTicketIds.Contains(each.Id),
+            Lessee: each.Client.Lessees.Current,
+            Inherits: each.IsInheriting,
+            Unreached: Relays.IsEmpty ? 0 : each.Router.UnreachableMask));
         if (_quorumDecision is not null && !state.SequenceEqual(_lastSharedState))
         {
             _lastSharedState = [.. state];
@@ -430,6 +435,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private bool AdvanceHandover(SiteTicket ticket)
     {
         var mayAct = IsCoordinator && _quorumDecision is { Quorate: true, View.Level: >= FeatureLevel.TicketHandovers };
+
+        // While the site shuts down, hand the ticket over at once, and wait at most acquire-after for its release.
         if (mayAct && _quorumDecision is { View: var view } && _siteShutdown is var (ids, since)
             && ids.Contains(ticket.Id))
         {
@@ -447,8 +454,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     }
 
     /// <summary>
-    /// Decides what this node does about the lease. A release for a planned move needs the same evidence as a local
-    /// recovery: each node has stopped, or is known off.
+    /// Decides what this node does about the lease. Releasing it lets another site start the resources, and so needs
+    /// the same evidence as a recovery within the site: each node has stopped them, or is known off.
     /// </summary>
     private TicketDuty GetDuty(SiteTicket ticket)
     {
@@ -461,8 +468,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         var responsiveMembers = (_answeredInExchange + self) & members;
         if (2 * responsiveMembers.Count <= members.Count) return TicketDuty.Watch;
 
-        // Keep renewing while a node that may run the resources will still stop them, because it is in the view, or
-        // will be fenced. Detached nodes are not fenced. If neither can be expected, the lease has to expire.
+        // Keep renewing while a node that may run the resources is sure to stop them, because it is in the view or will
+        // be fenced. Detached nodes are not fenced. If no such stop can be expected, the lease has to expire.
         var undrained = GetUndrainedNodes(ticket);
         var isFencingDue = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
             && !_detached.Contains(undrained);

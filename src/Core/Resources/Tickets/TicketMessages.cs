@@ -146,15 +146,15 @@ internal sealed partial record TicketRequest(
 /// <param name="Term">The greatest term that the arbiter knows.</param>
 /// <param name="Holder">The site for which it is reserved; empty for none.</param>
 /// <param name="HeldIn">The term in which the last reservation was made, which may be an earlier one.</param>
-/// <param name="IsLeased">This request has reserved it.</param>
-/// <param name="IsAvailable">The sender could acquire it.</param>
+/// <param name="IsLeased">Whether this request has acquired or renewed the lease at this arbiter.</param>
+/// <param name="IsAvailable">Whether the sender could acquire the ticket now.</param>
 /// <param name="Quarantine">How much longer this arbiter only renews leases.</param>
 /// <param name="Unseen">The name of a site that has not asked since the arbiter started; empty for none.</param>
 /// <param name="Differing">
 /// The name of a site that asks for another reservation time than the sender; empty for none.
 /// </param>
 /// <param name="Lessee">The lessee of the reservation; zero from an arbiter of release 0.2.0.</param>
-/// <param name="HasCopy">Another lessee, such as a cloned site, keeps asking under the name of the holder.</param>
+/// <param name="HasCopy">Whether a clone of the holding site keeps asking, under another lessee.</param>
 /// <param name="Candidates">The other sites that would acquire the ticket now.</param>
 /// <param name="IsHolderIdle">The holder has last reported that it cannot run the resources of the ticket.</param>
 [Wire(42, 1), Since(FeatureLevel.Tickets)]
@@ -173,6 +173,7 @@ internal sealed partial record TicketAnswer(
     [Since(FeatureLevel.IdleHolders)] bool IsHolderIdle = false)
     : Message, IWirePart<TicketAnswer>
 {
+    // A quarantine lasts one reservation time, which an arbiter accepts only up to three times MaxDuration.
     internal override bool IsPlausible =>
         Term.IsPlausible && Quarantine >= TimeSpan.Zero && Quarantine <= 3 * ArbitratedTicket.MaxDuration;
 }
@@ -212,7 +213,7 @@ internal sealed partial record TicketsShared(
 /// <param name="Term">The greatest term that a majority of the arbiters is known to have.</param>
 /// <param name="LeaseTerm">The term of the sender's latest lease, which may be an earlier one.</param>
 /// <param name="Remaining">The time left on the sender's lease; zero without one.</param>
-/// <param name="IsIdle">None of its resources can be active on the sender.</param>
+/// <param name="IsIdle">Whether none of the ticket's resources is active on the sender, or can start there.</param>
 /// <param name="Lessee">The lessee that the sender uses in its requests to the arbiters.</param>
 /// <param name="Inherits">The sender has just restarted, and has found its resources running.</param>
 /// <param name="HasServed">
@@ -232,7 +233,7 @@ internal readonly partial record struct SharedTicket(
     [Since(FeatureLevel.TicketRelays), Max(31)] int Unreached = 0);
 
 /// <summary>Asks a member to pass a <see cref="TicketRequest"/> to an arbiter that the sender cannot reach.</summary>
-/// <param name="Arbiter">Its fingerprint, or its host if it has none.</param>
+/// <param name="Arbiter">The arbiter's fingerprint, or its host if it has none.</param>
 [Wire(42, 7), Since(FeatureLevel.TicketRelays)]
 internal sealed partial record TicketRelayWanted(
     ViewId View, long Call, [Max(WireBounds.Text)] string Arbiter, TicketRequest Request) : Message

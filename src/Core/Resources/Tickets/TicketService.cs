@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Serves tickets at an arbiter (paper 4.2.4). The arbiter learns each ticket from the first site that asks, and serves
-/// it only to the sites named then. Ticket names are shared by all clusters, so that sites whose files differ still
-/// compete for the same ticket.
+/// Serves tickets at an arbiter (paper 4.2.4). The arbiter learns each ticket from the first request for it, and serves
+/// it only to the sites that this request lists. Ticket names are shared by all clusters, so that sites whose files
+/// differ still compete for the same ticket.
 /// </summary>
 internal sealed class TicketService : IArbiterService
 {
@@ -36,27 +36,29 @@ internal sealed class TicketService : IArbiterService
             return new TicketRefused($"'{site}' is no site of the ticket with that name; choose another name");
         if (existing is not null && existing.Matches(ticketRequest))
             return existing.HandleRequest(now, site, ticketRequest, effects);
-        // The sites or arbiters of a known ticket may be replaced only while the ticket is unused.
+        // The request describes a new ticket, or a known one with other sites or arbiters. A known ticket may be
+        // redefined only while it is unused, and only by a sender that has never seen it granted or revoked.
         if (existing is not null && !(existing.IsUnused(now) && ticketRequest.Newest == TicketTerm.None))
             return new TicketRefused("it has other 'sites', or another number of 'arbiters'; compare the files");
         if (existing is null && _tickets.Values.Count(each => each.Record.Sites.Contains(site)) >= MaxPerSite)
             return new TicketRefused($"it has {MaxPerSite} tickets of '{site}'; remove and readmit that cluster");
 
         if (existing is not null) Remove(existing.Record, effects);
-        // A ticket that is new to this arbiter begins in quarantine, because a site may still have a lease on it.
+        // A ticket that is new to this arbiter begins in quarantine, during which the arbiter only renews leases. The
+        // arbiter may have lost its store, so a site may still have a lease.
         _lastSlot++;
         var record = new TicketRecord(
-            _lastSlot, ticketRequest.Ticket, ticketRequest.Sites, ticketRequest.Arbiters, TicketTerm.None, Holder: "",
-            TicketTerm.None,
-            TimeSpan.Zero, IsQuarantined: true);
+            _lastSlot, ticketRequest.Ticket, ticketRequest.Sites, ticketRequest.Arbiters,
+            Term: TicketTerm.None, Holder: "", HeldIn: TicketTerm.None, Reservation: TimeSpan.Zero,
+            IsQuarantined: true);
         var ticket = new ServedTicket(now, record);
         _tickets[ticketRequest.Ticket] = ticket;
         return ticket.HandleRequest(now, site, ticketRequest, effects);
     }
 
     /// <summary>
-    /// Removes all tickets that name the cluster. To the other sites the arbiter has then lost the ticket, and it
-    /// learns it again from their requests.
+    /// Removes all tickets that name the cluster as a site. The arbiter learns such a ticket again from the next
+    /// request of another site, as if it had lost its store.
     /// </summary>
     public void RemoveCluster(string cluster, Effects effects)
     {

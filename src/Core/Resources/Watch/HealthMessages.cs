@@ -45,8 +45,9 @@ public enum HealthOutcome
 /// <param name="Reason">One line for the status.</param>
 /// <param name="Evidence">For a failure, details that help to find its cause.</param>
 /// <param name="Instance">
-/// The instance number from an earlier answer. The report is ignored unless that instance runs, so a retry does not
-/// affect the next instance. Zero only asks for the number. If absent, the token alone identifies the instance.
+/// Identifies one run of the resource, by the number from an earlier <see cref="HealthNoted"/>. The report is ignored
+/// unless that run continues, so a retry cannot affect the next run. With zero, the report only asks for the current
+/// number. If null, the token alone identifies the instance.
 /// </param>
 [Wire(6, 16), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -19,8 +19,9 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
 {
     private const int ChecksPerHeartbeatLimit = 4;
 
-    // For each monitor (index 0 is the default monitor). Bad has one bit per recent result, the newest lowest, which is
-    // set if the result was bad. Concern is the trouble that the last result reported; null if it reported none.
+    // The recent results of each monitor; index 0 is the default monitor. The first field has one bit per result, set
+    // if the result was bad, with the newest in the lowest bit. Concern describes the trouble that the last result
+    // reported; null if it reported none.
     private (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
 
     // The concern in the client's last health report; null if there was none.
@@ -126,7 +127,10 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
         return IsSilentFor(resource.Watch.HeartbeatTimeout);
     }
 
-    // One check is not counted, because the first may have come right after a heartbeat.
+    /// <summary>
+    /// Whether no heartbeat has arrived for the given time; false if that time is zero, which means no limit. The first
+    /// check is not counted, because it may have come right after a heartbeat.
+    /// </summary>
     private bool IsSilentFor(TimeSpan duration) =>
         duration > TimeSpan.Zero && (_silentChecks - 1) * CheckInterval.Ticks >= duration.Ticks;
 }

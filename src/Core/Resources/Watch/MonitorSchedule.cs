@@ -12,7 +12,7 @@ namespace Ocf.Resources;
 /// <param name="resourceNumber">Identifies the resource in timers.</param>
 internal sealed class MonitorSchedule(Resource resource, NodeId self, int resourceNumber)
 {
-    /// <summary>A multiplier whose multiples spread evenly over all numbers (Knuth, TAOCP 6.4).</summary>
+    /// <summary>2^32 divided by the golden ratio, whose multiples spread evenly (Knuth, TAOCP 6.4).</summary>
     private const uint GoldenRatio = 2654435769;
 
     private static readonly TimeSpan ImmediateDelay = TimeSpan.FromMilliseconds(1);
@@ -78,7 +78,8 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int resour
     public RecurringMonitor DequeueNext()
     {
         Invariant.That(IsAnyDue);
-        // Prefer the first due monitor after the current one, and otherwise wrap around.
+        // Prefer the first due monitor after the current one, and otherwise wrap around. The shifted mask has all bits
+        // above the current monitor's.
         var dueAfterCurrent = _dueMask & (~1u << Current);
         Current = BitOperations.TrailingZeroCount(dueAfterCurrent != 0 ? dueAfterCurrent : _dueMask);
         _dueMask &= ~(1u << Current);
@@ -98,10 +99,11 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int resour
     private void SetTimer(int monitor, TimeSpan maxJitter, Effects effects)
     {
         Invariant.That(maxJitter <= this[monitor].Interval);
-        // The top 10 bits of a hash give a pseudo-random fraction of the spread, in 1024ths.
+        // The top 10 bits of a hash give a pseudo-random fraction of maxJitter, in 1024ths.
         _jitterCounter = unchecked(_jitterCounter + 1);
         var hash = unchecked(((uint)resourceNumber + _jitterCounter * (uint)(self.Index + 1)) * GoldenRatio);
-        var jitter = new TimeSpan(maxJitter.Ticks / 1024 * (hash >> 22));
+        var fractionIn1024ths = hash >> 22;
+        var jitter = new TimeSpan(maxJitter.Ticks / 1024 * fractionIn1024ths);
         effects.After(this[monitor].Interval - jitter, new MonitorDue(resourceNumber, _generation, monitor));
     }
 }

@@ -7,8 +7,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Evaluates the conditions of <c>ocf query</c> and <c>ocf wait</c> about nodes from a status snapshot. An answer is
-/// null if the snapshot does not decide it, because scripts act on both "true" and "false". The invariant L10 compares
-/// each answer with the actual state.
+/// null if the snapshot does not decide it, because scripts act on both "true" and "false". In tests, the invariant L10
+/// (<c>true-conditions</c>) checks each answer against the cluster's actual state.
 /// </summary>
 /// <remarks>
 /// This folder evaluates the conditions that scripts query and wait for. <c>ClusterConditions</c> covers nodes, and
@@ -17,7 +17,7 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class ClusterConditions(ClusterSnapshot snapshot)
 {
-    /// <summary>The gauges that each member sends with its findings.</summary>
+    /// <summary>The gauges (numeric status values) that each member sends with its findings (its warnings).</summary>
     public static IReadOnlyList<Gauge> Gauges { get; } =
     [
         PeerReporter.ImpairedLinks, GroupMessaging.MembersGauge, ReplicatedState.RevisionGauge,
@@ -64,8 +64,8 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     private StatusDetails Details => snapshot.Details;
 
     /// <summary>
-    /// Whether this node can speak for the cluster. Without quorum it cannot while a node is unclean, as the lost nodes
-    /// may form the real cluster.
+    /// Whether the answering node can speak for the cluster. It cannot if it lacks quorum while some node is unclean,
+    /// because the lost nodes may then form the real cluster.
     /// </summary>
     private bool IsAuthoritative =>
         Details.View is not null && (Details.IsQuorate || !snapshot.Status.Nodes.Any(each => each.IsUnclean));
@@ -89,9 +89,10 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public bool? IsFenced(NodeId node) => GetNodeSummary(node) switch
     {
         _ when snapshot.Facts.Fenced.Contains(node) => true,
-        // The node is offline and has been fenced at some time. A snapshot without findings comes from an earlier
-        // release, and that history is its only evidence, so the answer is yes. A later release would have listed the
-        // node as fenced. As it has not, the node has left by itself, either before or after that fencing.
+        // The node is offline, and the history shows that it was fenced at some time. A snapshot without findings comes
+        // from an earlier release, which has no list of fenced nodes, so the history has to count as a yes. In a later
+        // release, absence from that list means that the node left by itself. The answer is then unknown, because the
+        // node may have left before or after that fencing.
         { Condition: NodeCondition.Offline } when Details.View is not null && FindLastFencing(node) is not null =>
             snapshot.Facts.HasFindings ? null : true,
         // The node has rejoined, and no device has unfenced it yet.
@@ -109,7 +110,8 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             .. Details.Devices.Where(each => each.Targets.Contains(summary.Name)).Select(each => each.Id)
                 .Intersect(snapshot.Facts.StorageDevices),
         ];
-        if (storageDevices is []) return true;
+        var canBeCutFromStorage = storageDevices.Length > 0;
+        if (!canBeCutFromStorage) return true;
         if (!summary.IsMember)
         {
             var isFencedByStorageDevice =
@@ -126,7 +128,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public int? CountLocksOn(NodeId node) =>
         IsQuorate(node) switch { true => ReadGauge(LockManager.LocksGauge, node), false => 0, null => null };
 
-    /// <summary>Returns the number of clients that the node asks or waits for before it can leave.</summary>
+    /// <summary>Returns the number of clients that hold up the node's leave, because it asks or awaits them.</summary>
     public int? CountAwaitedClients(NodeId node)
     {
         if (FindMemberFacts(node) is null) return null;

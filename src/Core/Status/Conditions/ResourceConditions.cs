@@ -4,7 +4,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Evaluates the conditions of <c>ocf query</c> and <c>ocf wait</c> about resources, which are identified by their
-/// index in the status. As in <see cref="ClusterConditions"/>, null means undecided.
+/// index in the status. A result of null means that the snapshot does not decide the condition.
 /// </summary>
 internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 {
@@ -62,15 +62,16 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     {
         if (FindInstance(resource, node) is { } instance) return DoubtIfStorageLost(instance.IsActive, node);
         if (IsFullyReported(node)) return false;
-        // Only an anonymous clone may run on several nodes at once.
+        // The node has not reported. The resource is still known to be inactive there if it may run only once, and runs
+        // elsewhere. Only an anonymous (not unique) clone may run on several nodes at once.
         var runsOnlyOnce = resource.InClone is not { IsUnique: false };
         return runsOnlyOnce && HasFailedOverFrom(resource, node) ? false : null;
     }
 
     private bool? IsPromoted(ResourceSummary resource, NodeSummary node)
     {
-        // Only a promotable clone can be promoted. A status of release 0.1.0 names neither agents nor clones, so an
-        // empty agent leaves that open.
+        // Only a promotable clone can be promoted. A status of release 0.1.0 names neither agents nor clones, so if the
+        // agent is empty, the resource may be such a clone.
         if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
         if (FindInstance(resource, node) is { } instance)
         {
@@ -78,8 +79,12 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
             var isCertainlyNotPromoted = instance.State == ResourceState.Started || instance.IsActive == false;
             return isCertainlyNotPromoted ? false : null;
         }
+
+        // The status lists no instance on the node. If the node has not reported, the resource is still known not to be
+        // promoted there if it may have only one primary, and that is elsewhere.
         var maxPromoted = snapshot.Facts.Targets.FirstOrDefault(each => each.Group == resource.Group)?.Promoted ?? 1;
-        return IsFullyReported(node) || (maxPromoted <= 1 && HasFailedOverFrom(resource, node)) ? false : null;
+        var isKnownNotPromoted = IsFullyReported(node) || (maxPromoted <= 1 && HasFailedOverFrom(resource, node));
+        return isKnownNotPromoted ? false : null;
     }
 
     /// <summary>
@@ -89,8 +94,8 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         isActive == true && NodesThatMayLackStorage.Contains(node.Name) ? null : isActive;
 
     /// <summary>
-    /// Whether the status lists everything that is not stopped on the node. An administrator who disables fencing has
-    /// declared that a lost node runs nothing, and no fencing would ever resolve the doubt.
+    /// Whether the status lists everything that is not stopped on the node. With fencing disabled, that includes an
+    /// unclean node: the administrator has declared that a lost node runs nothing, and no fencing would ever prove it.
     /// </summary>
     private bool IsFullyReported(NodeSummary node)
     {
@@ -102,8 +107,8 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     }
 
     /// <summary>
-    /// Whether the resource runs on a member with quorum in place of this lost node. If it may run only once, it then
-    /// does not run on the lost node.
+    /// Whether the given node is absent, and the resource runs on a member of a view with quorum. A resource that may
+    /// run only once then does not run on the absent node.
     /// </summary>
     private bool HasFailedOverFrom(ResourceSummary resource, NodeSummary node) =>
         snapshot.Details.IsQuorate && !node.IsMember && resource.CompetingInstances.Any();

@@ -41,6 +41,8 @@ internal static class Consequences
         if (demoted.Count > 0)
             yield return new(Consequence.Outage, $"have no primary of {FormatList(demoted)}", IsHarmful: true);
 
+        // Without quorum, this site loses all tickets that it leases. With quorum, it may still hand over a ticket
+        // whose resource stops. Both results are formatted lists, which are empty if there is no such ticket.
         var heldTickets = GetLeasedTickets(run);
         var ticketsWithOutage = from each in TicketBinding.ListAll(cluster)
             where stopped.Contains(each.Resource.Id) || demoted.Contains(each.Resource.Id)
@@ -105,7 +107,7 @@ internal static class Consequences
             : "arm fencing and watchdogs again";
         yield return new("arming", text, IsHarmful: false);
 
-        // Only fencing ends a resource whose lease has expired on a node without a daemon.
+        // If a node's daemon dies, only fencing can stop its resources when their ticket's lease expires.
         var leased = disarms ? FormatList(TicketBinding.ListAll(next).Select(each => each.Ticket).Distinct()) : "";
         if (leased != "")
             yield return new(
@@ -161,13 +163,15 @@ internal static class Consequences
     {
         var (ticket, state, holder, _) = status;
         var isAlreadyInState = state == (isGrant ? TicketStatus.Granted : TicketStatus.Revoked);
-        // The text is null if the command needs no remark. The arms that begin with "(_," are for a revocation.
+        // The text is null if the command needs no remark.
         var text = (isGrant, state) switch
         {
             _ when isAlreadyInState => null,
             (true, TicketStatus.Releasing) =>
                 $"first wait until the site {holder} has stopped the resources of {ticket}",
             (true, _) => null,
+
+            // The remaining arms are for a revocation.
             (_, TicketStatus.Elsewhere) =>
                 $"stop the resources of {ticket} at the site {holder}, and run them at no site",
             (_, TicketStatus.Unknown) =>

@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// An administrator's request to begin or cancel a database procedure. The answer is a <see cref="StateChanged"/> if
-/// the request is committed, and a <see cref="Previewed"/> if there is nothing to commit. Once committed, the procedure
-/// needs neither the client nor this node.
+/// An administrator's request to begin or cancel a database procedure, such as a restore or an upgrade. The answer is a
+/// <see cref="StateChanged"/> if the request is committed, and a <see cref="Previewed"/> if there is nothing to commit.
+/// Once committed, the procedure needs neither the client nor this node.
 /// </summary>
 [Wire(7, 15), Since(FeatureLevel.DatabaseProcedures)]
 internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun = false) : PreviewRequest
@@ -17,12 +17,13 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     {
         get
         {
-            // A check changes nothing, and Reported only acknowledges the outcome of a restore.
-            if (IsDryRun || Order.IsCheckOnly || Order.Reported != 0) return null;
+            // An order with Reported set only records that a command has shown the outcome of a restore.
+            var isAcknowledgement = Order.Reported != 0;
+            if (IsDryRun || Order.IsCheckOnly || isAcknowledgement) return null;
             var printableName = string.Concat(Order.Resource.Where(character => !char.IsControl(character)));
             var detail = Order.Goal switch
             {
-                // A restore names its target, and a goal with a server location, such as an upgrade, its version.
+                // A restore names its target. An upgrade or its undo has a Place, and names the version in it.
                 { Task: DatabaseTask.Restore, UndoesRestore: false } goal => $" {goal.FormatRestoreTarget()}",
                 { Place: { } place } => $" {place.Version}",
                 _ => "",
@@ -69,7 +70,7 @@ internal sealed partial record OrderDatabase(DatabaseOrder Order, bool IsDryRun 
     private (DatabaseCommandResult? Verdict, ulong Revision) CheckOrder(ClusterConfiguration cluster)
     {
         if (CurrentSituation is not { } situation || FindDatabase(cluster) is not { } resource) return (null, 0);
-        // A goal with a target needs a later protocol level than other procedures.
+        // A restore to a Target, such as an LSN or a restore point, needs a later protocol level than other procedures.
         var requiredLevel =
             Order.Goal?.Target is null ? FeatureLevel.DatabaseProcedures : FeatureLevel.VerifiedRestores;
         if ((Manager as IPlanningManager)?.View.Current?.Level < requiredLevel)

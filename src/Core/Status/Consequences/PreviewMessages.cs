@@ -38,7 +38,8 @@ public abstract record PreviewRequest : HostedRequest
     private protected Previewed[] BuildAnswer(
         ForeseenChange? change, ClusterConfiguration current, ClusterConfiguration next, bool changesNothing = false)
     {
-        // A change without a dry run has only steps, and no consequences for services or clients.
+        // The steps after the change come from its dry run (Run). If it has none, they come from After, and no
+        // consequences for services or clients are known.
         var steps = change?.Before.Select(step => PreviewStep.Of(step, current))
             .Concat(change.Run?.Steps ?? change.After.Select(step => PreviewStep.Of(step, next)));
         var runConsequences = change?.Run is { } run ? Consequences.DescribeCommand(run, DescribeClientHoldings) : [];
@@ -47,8 +48,8 @@ public abstract record PreviewRequest : HostedRequest
     }
 
     /// <summary>
-    /// Describes what the clients on these nodes hold. Every node knows all holders and process groups, but only its
-    /// own locks.
+    /// Describes what the clients on these nodes hold: entries of the replicated state, memberships of process groups,
+    /// and locks. Locks are counted only for this node, because it does not know those of other nodes.
     /// </summary>
     private protected IEnumerable<string> DescribeClientHoldings(NodeSet nodes)
     {
@@ -110,6 +111,8 @@ public sealed partial record PreviewCommand(
 
         var run = DryRun.SimulateCommand(situation, Manager.Decisions, Action, node, subjects);
         var parts = BuildAnswer(run, subjects.All(each => ChangesNothing(situation, node, each)));
+
+        // Only the first part of an answer carries the objection.
         return [parts[0] with { Objection = FindObjection(situation, node, subjects[0]) ?? "" }, .. parts[1..]];
     }
 
@@ -158,7 +161,8 @@ public sealed partial record PreviewCommand(
     {
         var kind = OperatorActionKind.Of(Action);
         var before = Manager.Decisions;
-        // An action without a Change function leaves the operators' decisions as they are.
+        // An action without a Change function does not alter the operators' decisions. Among these actions, only a
+        // leave can be known to change nothing: if the node is not a member.
         if (kind.Change is null) return Action == OperatorAction.Leave && !situation.Members.Contains(node);
         var after = before.After(before.Epoch, Action, node, subject);
         // Drop the decisions that the configuration makes redundant, so that they do not count as a change.
@@ -212,7 +216,8 @@ public sealed partial record PreviewAttribute(
         var isArbitrated = cluster.FindArbitratedTicket(ticket) is not null;
         // A ticket that is not arbitrated must be named by a constraint. The exception is the revocation of a ticket
         // that is still stored, which remains possible after its constraints were removed.
-        var needsConstraint = !isArbitrated && (changesNothing || Value is not null);
+        var revokesStoredTicket = Value is null && !changesNothing;
+        var needsConstraint = !isArbitrated && !revokesStoredTicket;
         if (needsConstraint && cluster.Tickets.All(each => each.Ticket != ticket))
             return Previewed.CreateRefusal($"no constraint of the cluster names the ticket '{ticket}'");
         var next = Value is null

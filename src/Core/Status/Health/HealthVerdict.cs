@@ -4,7 +4,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Judges a cluster's health from a snapshot (paper 4.6). Every status format, the web page, metrics, SNMP and alerts
-/// show this one verdict, and the invariant L8 compares it with the cluster's actual state.
+/// show this one verdict. In tests, the invariant L8 (<c>no-false-ok</c>) checks it against the actual state.
 /// </summary>
 /// <remarks>
 /// This folder judges the health of a cluster. <c>ServiceTargetCalculator</c> says what should run, and
@@ -151,7 +151,8 @@ internal sealed class HealthVerdict
 
     private IEnumerable<HealthFinding> CheckNodes()
     {
-        // The cluster-wide wait is for quorum or, if there is quorum, for fencing.
+        // A "wait" says what the cluster is waiting for, with commands that end it. The cluster-wide wait is for quorum
+        // or, if there is quorum, for fencing.
         var remedies =
             _details.Waits.FirstOrDefault(each => each.Subject == WaitSummary.ClusterSubject)?.Remedies ?? [];
         if (_details.View is null) yield return new(NoCoordinator.Of(), $"{_details.Node} has not joined the cluster");
@@ -250,9 +251,9 @@ internal sealed class HealthVerdict
     }
 
     /// <summary>
-    /// Warns of nodes whose loss would cause an outage. A permanent warning would hide the next one, so a single-member
-    /// cluster and a service that constraints tie to one node are treated as intended. Outages that only follow from
-    /// the loss of another service are left out too.
+    /// Warns of each node whose loss would cause an outage, with the first such outage. Some outages are treated as
+    /// intended, because a permanent warning would hide new ones: those in a single-member cluster, and those of a
+    /// service that constraints restrict to one node. Outages that only follow from another one are left out too.
     /// </summary>
     private IEnumerable<HealthFinding> CheckForecast(IReadOnlyList<NodeSurvival> forecast) =>
         from node in _status.Nodes.Count(each => !each.IsRemote) > 1 ? forecast : []

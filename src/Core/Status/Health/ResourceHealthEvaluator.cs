@@ -11,8 +11,9 @@ internal sealed record ResourceVerdict(ResourceSummary Resource, HealthLevel Lev
 
 /// <summary>Judges the health of each resource by comparing what runs with what should run.</summary>
 /// <remarks>
-/// A target says how many instances of a group should run and be promoted, and whether a missing ticket prevents that.
-/// Only clones and groups that lack a ticket have one; for any other resource the target is null.
+/// A <see cref="ServiceTarget"/> says how many <c>Instances</c> of a group should run, and how many should be
+/// <c>Promoted</c>. Its <c>ToStart</c> and <c>ToPromote</c> say whether a missing ticket prevents that. Only clones and
+/// groups that lack a ticket have a target; for any other resource the target is null.
 /// </remarks>
 internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts facts)
 {
@@ -141,8 +142,8 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     /// </summary>
     private ResourceVerdict? FindRoleFault(ResourceSummary resource, ServiceTarget? target)
     {
-        // The status of release 0.1.0 names neither agents nor clones, so a clone would look multiply active there.
-        // Without a target, the limit is therefore known only for a resource that has an agent and is in no clone.
+        // Without a target, the limit of one instance applies only to a resource that is known to be in no clone. An
+        // empty agent means a status of release 0.1.0, which names no clones, so a clone would look multiply active.
         var hasKnownLimit = target is not null || resource is { InClone: null, Agent: not "" };
         // The competing instances are the promoted ones of an anonymous clone, and otherwise the running ones.
         var limit = Math.Max(1, target?.Promoted ?? 1);

@@ -9,8 +9,8 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
 {
-    // By group: whether a missing ticket keeps it from starting, and from being promoted. These are called its marks.
-    // They are ordered: None, then Elsewhere (another site has the ticket), then NotGranted. The highest one counts.
+    // By group: whether a missing ticket keeps it from starting, and from being promoted. The values ascend: None,
+    // Elsewhere (another site has the ticket), NotGranted. If several apply to a group, the highest one counts.
     private readonly TicketLack[] _startMarks = new TicketLack[cluster.Groups.Count];
     private readonly TicketLack[] _promotionMarks = new TicketLack[cluster.Groups.Count];
 
@@ -26,8 +26,8 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
     }
 
     /// <summary>
-    /// Marks the roles that lack a ticket, and then all roles that depend on them through mandatory colocation or order
-    /// constraints.
+    /// Records which groups cannot start or be promoted because this site lacks a ticket. That includes the groups that
+    /// depend on such a group through mandatory colocation or order constraints.
     /// </summary>
     /// <param name="arbitrated">The ticket states that this node has received from the arbiters.</param>
     public void MarkGroupsWithoutTicket(IReadOnlyList<TicketState> heldTickets, IReadOnlyList<TicketStatus> arbitrated)
@@ -36,12 +36,14 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
         foreach (var constraint in cluster.Tickets)
         {
             if (heldTickets.Any(ticket => ticket.Id == constraint.Ticket && !ticket.Standby)) continue;
+
+            // A constraint on the promoted role still lets the resource start, unless its loss policy is to stop it.
             var blocksOnlyPromotion = constraint is { Role: Role.Promoted, LossPolicy: not "stop" };
             hasChanged |= RaiseMark(
                 constraint.Resource, blocksOnlyPromotion, ClassifyMissingTicket(constraint.Ticket, arbitrated));
         }
 
-        // Propagate the marks along the constraints until nothing changes any more.
+        // Propagate the lack of a ticket along the constraints until nothing changes any more.
         while (hasChanged)
         {
             hasChanged = false;
@@ -54,7 +56,7 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
                     and { ThenAction: "start" or "promote" })
                     hasChanged |= RaiseMark(
                         constraint.Then, constraint.ThenAction == "promote",
-                        // Any one of several first resources is enough, so the lowest of their marks counts.
+                        // Any one of several first resources is enough, so the lowest of their values counts.
                         constraint.Firsts.Min(first => GetMark(first, constraint.FirstAction == "promote")));
         }
     }
@@ -92,15 +94,15 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
             _ => TicketLack.None,
         };
 
-    /// <summary>Returns the mark of the group that contains the resource; <c>None</c> for an unknown id.</summary>
+    /// <summary>Returns the ticket lack of the resource's group, for a role; <c>None</c> for an unknown id.</summary>
     private TicketLack GetMark(string id, bool isPromoted) =>
         (isPromoted ? _promotionMarks : _startMarks).ElementAtOrDefault(cluster.FindGroupWith(id));
 
     /// <summary>
-    /// Records that a missing ticket blocks the group that contains the resource, unless it has a higher mark already.
+    /// Records that a missing ticket blocks the group that contains the resource, unless it has a higher value already.
     /// A group that cannot start cannot be promoted either.
     /// </summary>
-    /// <returns>Whether the mark has changed.</returns>
+    /// <returns>Whether the recorded value has changed.</returns>
     private bool RaiseMark(string id, bool isPromotedOnly, TicketLack lack)
     {
         if (lack <= GetMark(id, isPromotedOnly)) return false;

@@ -3,8 +3,8 @@ using Ocf.Configuration;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Checks in the status whether a command has had its intended effect. The cluster has recorded the command either way,
-/// but a script may reboot a node as soon as a standby succeeds, so success must mean that the node is empty.
+/// Checks in the status whether a command has had its intended effect. That the cluster has recorded the command is not
+/// enough. For example, a script may reboot a node as soon as a standby succeeds, so the node must be empty by then.
 /// </summary>
 /// <remarks>
 /// This folder holds the messages that carry the status. <c>StatusTold</c> answers a client's <c>GetStatus</c>, with
@@ -27,7 +27,8 @@ internal sealed class CommandEffectCheck
         _status = status;
         _action = command.Action;
         _node = status.Nodes.FirstOrDefault(each => NodeName.Same(each.Name, name));
-        // A command without a subject is about a node. It affects the resources that are left on that node in standby.
+        // The subject is the resource or group that the command names. A command without one is about a node. If that
+        // node is in standby, the command affects the resources that may still be on it.
         _affectedResources =
         [
             .. status.Resources.Where(each => command.Subject == ""
@@ -59,7 +60,10 @@ internal sealed class CommandEffectCheck
         or OperatorAction.Restart or OperatorAction.Ban or OperatorAction.Manage or OperatorAction.Standby
         or OperatorAction.Unstandby or OperatorAction.Lock or OperatorAction.Unmaintenance;
 
-    /// <summary>The first obstacle that the status reports for an affected resource; null if there is none.</summary>
+    /// <summary>
+    /// The first obstacle of an affected resource, which is the status's reason why it is not in the requested state;
+    /// null if there is none.
+    /// </summary>
     private string? Obstacle => Array.Find(_affectedResources, each => each.Obstacle != "")?.Obstacle;
 
     /// <summary>Describes the first resource that ignores the command because it is unmanaged; else null.</summary>

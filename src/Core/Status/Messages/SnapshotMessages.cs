@@ -34,7 +34,9 @@ internal sealed partial record GetDatabases : HostedRequest;
 /// For clients of earlier releases: the findings that the status details lack, as sentences.
 /// </param>
 /// <param name="Targets">What should run of each clone, and of each group that lacks a ticket.</param>
-/// <param name="Disabled">The groups and resources that are disabled themselves, and not only through another.</param>
+/// <param name="Disabled">
+/// The groups and resources that are disabled directly, and not only because another one is.
+/// </param>
 /// <param name="Findings">The findings of the answering node, followed by those of the other members.</param>
 /// <param name="Members">
 /// The facts of this node, and of each member that has sent a <see cref="FindingsReport"/>.
@@ -133,12 +135,12 @@ internal sealed partial record ServiceTarget(
 /// </summary>
 internal enum TicketLack
 {
-    /// <summary>No ticket is missing, or a site should hold it and none is known to.</summary>
+    /// <summary>No ticket explains it: none is missing, or one is granted but no site is known to hold it.</summary>
     None,
 
-    /// <summary>The arbiters lease it to another site.</summary>
+    /// <summary>The arbiters lease the ticket to another site.</summary>
     Elsewhere,
 
-    /// <summary>An operator has revoked it, or has not granted it. No site is known to run the service.</summary>
+    /// <summary>An operator has revoked the ticket, or has not granted it. No site is known to run the role.</summary>
     NotGranted,
 }

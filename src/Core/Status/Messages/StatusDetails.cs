@@ -12,19 +12,23 @@ namespace Ocf.Resources;
 /// <param name="Revision">The revision of the configuration that this node runs; zero before the first change.</param>
 /// <param name="View">Absent until the node is a member.</param>
 /// <param name="IsQuorate">
-/// The view has enough votes. On a lone node of a pair, clients must also wait for fencing.
+/// Whether the view has enough votes. A node of a two-node cluster has quorum alone, but its clients must also wait
+/// until the other node is fenced.
 /// </param>
 /// <param name="IsCoordinator">This node decides for the others now.</param>
 /// <param name="IsStable">This node coordinates, and has nothing left to do.</param>
 /// <param name="HasLeft">This node has left the cluster and is about to end; the view is its last one.</param>
 /// <param name="Fencing">This node's <c>pending</c> fencing actions, followed by the history, newest first.</param>
 /// <param name="Bans">The operators' bans, and the negative scores in the configuration that name a node.</param>
-/// <param name="Places">The placement that the request wanted explained; empty if the node cannot know it.</param>
+/// <param name="Places">
+/// For the resource that the request wanted explained: why it runs on each node, or does not. Empty if the answering
+/// node cannot know that.
+/// </param>
 /// <param name="Components">The status of each component, lowest layer first.</param>
 /// <param name="Missing">Agents of the configuration that this node cannot run, each with the reason.</param>
 /// <param name="Mismatches">Nodes and packets with another configuration, release or key.</param>
 /// <param name="Concerns">Problems on this node that should be fixed, but keep nothing from running.</param>
-/// <param name="Waits">The cluster-wide wait first, then the waits of resources; at most 50.</param>
+/// <param name="Waits">What the cluster as a whole is waiting for, and then each resource; at most 50.</param>
 /// <param name="ChangedAt">When the configuration was changed, in seconds since 1970; zero if unknown.</param>
 /// <param name="ChangedBy">Such as <c>root@alice</c>; empty for a file that was edited by hand.</param>
 [Wire]
@@ -101,6 +105,7 @@ public sealed partial record StatusDetails(
         ];
     }
 
+    /// <summary>Returns these details with each list replaced by the concatenation of that list in the parts.</summary>
     private StatusDetails WithListsOf(IReadOnlyList<StatusDetails> parts) => this with
     {
         Places = [.. parts.SelectMany(part => part.Places)],

@@ -14,10 +14,10 @@ namespace Ocf.Resources;
 /// </param>
 /// <param name="Explain">A resource or group whose placement the details are to explain; empty for none.</param>
 /// <param name="Only">
-/// If not empty, restricts the answer to the groups, unique clones and bundles with these ids or members. They have no
-/// obstacles, and the details contain only the node, its version, view and quorum. Other members are queried only if
-/// one of these resources is promoted on this node, or runs here and is not an anonymous clone. An earlier release
-/// sends the whole status.
+/// If not empty, asks for a reduced status of the groups, unique clones and bundles that have these ids, or members
+/// with these ids. The resources then have no <c>Obstacle</c>, and the details contain only the node, its version, view
+/// and quorum. Other members are queried only if a selected resource is promoted on this node, or runs here and is not
+/// an anonymous clone. An earlier release ignores this field, and sends the whole status.
 /// </param>
 [Wire(7, 20), Since(2)]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -73,8 +73,8 @@ public sealed partial record StatusTold(
         StatusDetails.Join([.. parts.Select(part => part.Details).OfType<StatusDetails>()]));
 
     /// <summary>
-    /// Describes how the status falls short of what a finished command intended, such as the obstacle of its subject,
-    /// or of a resource that is still on a node in standby. Returns null if nothing falls short.
+    /// Describes how the status differs from what a finished command intended. For example, the command's resource
+    /// cannot start, or a resource is still on a node in standby. Returns null if there is no difference.
     /// </summary>
     public string? ShortfallOf(OrderGiven command) => new CommandEffectCheck(this, command).Shortfall;
 
@@ -132,7 +132,7 @@ public enum NodeCondition
 /// <param name="Group">The id of its resource group or clone; its own id if it stands alone.</param>
 /// <param name="IsDisabled">The configuration or an operator keeps the resource stopped.</param>
 /// <param name="IsManaged">The cluster starts and stops the resource.</param>
-/// <param name="Obstacle">A clause that says what keeps its group from the requested state; else empty.</param>
+/// <param name="Obstacle">A clause that says what keeps its group from the requested state; empty if nothing.</param>
 /// <param name="Instances">Members on which the resource is stopped and has not failed are left out.</param>
 /// <param name="MigrationThreshold">Failures on one node after which the resource leaves it; zero for never.</param>
 [Wire, ReleasedAt(2)]
@@ -151,13 +151,13 @@ public sealed partial record ResourceSummary(
     public IEnumerable<string> RunsOn => Instances.Where(each => each.State.IsRunning()).Select(each => each.Node);
 
     /// <summary>
-    /// The instances that count when checking whether too many are active: the promoted ones of an anonymous clone, and
-    /// otherwise the running ones.
+    /// The instances that count when checking whether too many are active. An anonymous (not unique) clone may run on
+    /// many nodes, so only its promoted instances count. For any other resource, the running instances count.
     /// </summary>
     internal IEnumerable<InstanceSummary> CompetingInstances => Instances.Where(
         each => InClone is { IsUnique: false } ? each.State == ResourceState.Promoted : each.State.IsRunning());
 
-    /// <summary>Whether the id is its own, or that of its group, unique clone or bundle.</summary>
+    /// <summary>Whether the id names this resource, or its group, unique clone or bundle.</summary>
     public bool IsPartOf(string id) =>
         id == Id || id == Group
             // A unique clone's id has the suffix "-clone", which the caller may leave out.

@@ -3,9 +3,9 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Converts between findings and plain sentences. Plug-ins, and nodes of releases
-/// before protocol level 5, report sentences without codes. The strings matched here are the wording of those releases,
-/// so they must not change with the current wording.
+/// Converts between findings (structured warnings) and plain sentences. Plug-ins, and nodes of releases before protocol
+/// level 5, report sentences without codes. The strings matched here are the wording of those releases, so they must
+/// not change with the current wording.
 /// </summary>
 /// <remarks>
 /// This folder keeps the status compatible with nodes and plug-ins that report plain sentences.
@@ -23,6 +23,7 @@ internal static class LegacyFindingConverter
     /// <summary>Converts a sentence that another member has sent: "NODE text" or "NODE: text".</summary>
     public static Finding FromSentence(string sentence) => sentence.Split(' ', 2) switch
     {
+        // A first word that ends with a colon is the node's name before a clause.
         [[.. var node, ':'], var clause] => FromClause(node, clause),
         [var node, var text] => FromWarning(node, text),
         _ => FromWarning(node: "", sentence),
@@ -54,6 +55,7 @@ internal static class LegacyFindingConverter
         ["has", "fencing", "disarmed,", ..] => SelfFencing.DisarmedFinding.Of(),
         ["knows", "that", "the", "deleted", var id, "could", "not", "be", "stopped", "on", var node, ..] =>
             Orphan.StopFailed.About(id, node, ""),
+        // In those releases, "knows that" begins a finding that several members share.
         ["knows", "that", ..] => Other.Of(text) with { Form = FindingForm.Shared },
         _ => Other.Of(text),
     };

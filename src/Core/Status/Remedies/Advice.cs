@@ -9,11 +9,12 @@ internal sealed record AdvisedWait(string Subject, string Reason, IReadOnlyList<
 }
 
 /// <summary>
-/// A remedy as structured data. The command line shown to people is built from these fields, and the simulator's
-/// operator acts on the same fields, so the advice in the status is what the invariant L1 has tested.
+/// A remedy as structured data. The command line shown to people is built from these fields. The simulated operator in
+/// tests acts on the same fields, so the tests of recovery (invariant L1) exercise the advice that the status shows.
 /// </summary>
 /// <param name="Subject">
-/// A resource, group or ticket; the arguments of an edit; or the whole command of an inquiry.
+/// The id of a resource, group or ticket. For <see cref="AdviceKind.Edit"/>, it is the arguments of <c>ocf</c>, and for
+/// <see cref="AdviceKind.Inquiry"/> the whole command.
 /// </param>
 /// <param name="Nodes">The names of the nodes in the command.</param>
 internal sealed record Advice(AdviceKind Kind, string Subject = "", string Nodes = "")

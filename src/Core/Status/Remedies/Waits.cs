@@ -5,7 +5,10 @@ using static Ocf.Resources.Advice;
 
 namespace Ocf.Resources;
 
-/// <summary>Works out what the cluster and its resources are waiting for, and which commands end each wait.</summary>
+/// <summary>
+/// Works out what the cluster and its resources are waiting for, and which commands end each wait. A group's "obstacle"
+/// is the planner's reason why it is not in the requested state.
+/// </summary>
 /// <remarks>
 /// This folder tells operators how to end a wait. <c>Waits</c> finds what the cluster waits for, and <c>Advice</c>
 /// describes each remedy. <c>IRecoveryCheck</c> supplies what only the recovery component knows.
@@ -26,8 +29,8 @@ internal sealed class Waits(
 
     /// <summary>
     /// The next step towards ending maintenance mode. In that mode a lost node is not fenced automatically. Until it is
-    /// known to be off, the last node of a pair commits no change, and every cluster refuses to arm fencing. In those
-    /// cases the advice is to fence the node first.
+    /// known to be off, the survivor of a two-node cluster commits no change, and every cluster refuses to arm fencing.
+    /// In those cases the advice is to fence the node first.
     /// </summary>
     private Advice EndMaintenanceAdvice
     {
@@ -70,9 +73,9 @@ internal sealed class Waits(
     public static Advice AdviseWhyCommand(string group) => AdviseInquiry("for details", $"ocf why {group}");
 
     /// <summary>
-    /// Describes the wait of a partition without quorum. The remedies are to start absent nodes, or to go on without
-    /// them: by confirming that they are off if the members have enough votes and only wait for all nodes to appear,
-    /// and otherwise by a recovery.
+    /// Describes the wait of a partition without quorum. The first remedy is to start the absent nodes. The alternative
+    /// is to go on without them. If the members have enough votes and only wait for all nodes to appear, that means
+    /// confirming that the absent nodes are off. Otherwise it means a recovery of the cluster.
     /// </summary>
     public AdvisedWait DescribeQuorumWait(NodeSet knownOff, bool waitsForAll)
     {
@@ -94,6 +97,8 @@ internal sealed class Waits(
         Situation situation, ClusterOverview overview, Func<IReadOnlyList<FenceLine>> fenceHistory)
     {
         var fencing = FencingNeed.FindLosses(situation);
+
+        // Spared nodes are lost but will not be fenced, because they have detached.
         _unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff - fencing.Spared : NodeSet.Empty;
         if (!_unclean.IsEmpty) yield return DescribeFencingWait(fenceHistory());
         foreach (var group in cluster.Groups)
@@ -107,7 +112,7 @@ internal sealed class Waits(
             var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
                 && situation.HomesOf(group).IsEmpty
                 && situation.Detached.GetNodesWithAllStopped(group.Members).Contains(fencing.Spared);
-            // A stuck election shows as one promotion after another, each of which seems about to succeed.
+            // While a database's election is stuck, one promotion follows another, so the group only seems to be busy.
             var seemsBusy = lacksPrimary && obstacle.Kind == ObstacleKind.WaitsForAction;
             if (seemsBusy && FindStuckElection(group, situation) is { } election)
                 yield return election;
@@ -276,8 +281,8 @@ internal sealed class Waits(
     {
         if (!situation.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return [AdviseManage(group)];
         if (situation.FindMissingTicket(group, forPromotion: true) is { } ticket) return [AdviseGrant(ticket)];
-        // The surviving node of a pair without fencing commits no promotion score until its peer is back or confirmed
-        // off (the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation).
+        // The survivor of a two-node cluster without fencing commits no promotion score until its peer is back or is
+        // confirmed off (scenario `the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation`).
         if (PairRules.SurvivorCommitsAlone(cluster) && !cluster.Properties.FencingEnabled
             && AbsentNodes - situation.KnownOff is { IsEmpty: false } peer)
             return ListFencingRemedies(peer).Concat(ListPlacementRemedies(group, situation, plan));
@@ -328,6 +333,8 @@ internal sealed class Waits(
             yield return AdviseCommand(OperatorAction.Unmaintenance, subject: "", name);
         if (situation.Banned[group.Index].Contains(node)) yield return AdviseCommand(OperatorAction.Unmove, group.Id);
         if (!members.Contains(node)) yield break;
+
+        // A cleanup lifts what failures have caused: a ban, a stop or a block of a member, or the node's standby.
         foreach (var member in group.Members)
             if (situation.Table.BannedOn(member.Index).Contains(node)
                 || situation.Table[node, member.Index].Demands is OnFail.Stop or OnFail.Block)
@@ -362,8 +369,8 @@ internal sealed class Waits(
     };
 
     /// <summary>
-    /// Advises fencing the node, or confirming that it is off if every fencing level needs a watchdog. A watchdog is
-    /// disarmed together with fencing, so it proves nothing.
+    /// Advises fencing the node. If every fencing level needs a watchdog, advises confirming that the node is off
+    /// instead, because watchdogs are disarmed together with fencing, and so would prove nothing.
     /// </summary>
     private Advice AdviseFence(NodeId node) =>
         cluster.LevelsOf(node).Any(level => !level.Devices.Any(device => device.IsWatchdog))

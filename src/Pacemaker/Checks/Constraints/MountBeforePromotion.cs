@@ -27,6 +27,8 @@ internal static class MountBeforePromotion
             let possible = candidates.FindFor(mount)
             where possible.Length > 0
             select (Mount: mount, Disks: possible);
+
+        // For each mount, ask whether its start waits for the promotion of its disks.
         var results = model.PlannedOrder.CheckWaits(mounts, each => new(each.Disks, "promote", each.Mount, "start"));
         return results.Where(result => !result.Waits).Select(result => Describe(result.Item.Mount, result.Item.Disks));
     }
@@ -73,7 +75,10 @@ internal static class MountBeforePromotion
             from dependent in link.Dependents
             select (dependent.Outermost, disk));
 
-        /// <summary>The DRBD resources by the <see cref="SharedNodes"/> key of their promoted instance.</summary>
+        /// <summary>
+        /// The DRBD resources by the <see cref="SharedNodes"/> key of their promoted instance. Resources have the same
+        /// key if a chain of colocations keeps them on one node.
+        /// </summary>
         private readonly Dictionary<int, ModelResource[]> _bySharedNode = BuildIndex(
             from disk in disks
             let node = model.SharedNodes.KeyOf(disk, Role.Promoted)

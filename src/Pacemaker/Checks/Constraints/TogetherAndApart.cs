@@ -14,11 +14,15 @@ internal static class TogetherAndApart
     {
         var separations = model.Colocations.Where(link => link.Score <= Score.MinusInfinity).ToList();
         if (separations.Count == 0) return [];
+
+        // The ids of the mandatory colocations, by the two resources and their roles.
         var colocationIdsByPair = (
             from link in model.Colocations
             where link.DemandsSameNode
             from pair in link.Pairs
             select (link, pair)).ToLookup(each => KeyOf(each.link, each.pair), each => each.link.Colocation.Id);
+
+        // Look each anti-colocated pair up in both orders, because a colocation may name either resource first.
         return from separation in separations
                from pair in separation.Pairs
                let key = KeyOf(separation, pair)
@@ -42,6 +46,8 @@ internal static class TogetherAndApart
         string? directColocationId)
     {
         if (pair.One == pair.Other) return null;
+
+        // Resources have the same shared-node key if groups and mandatory colocations keep them on one node.
         var sharedNodeKey = model.SharedNodes.KeyOf(pair.One, separation.DependentRole);
         var mustShareNode =
             sharedNodeKey is not null && sharedNodeKey == model.SharedNodes.KeyOf(pair.Other, separation.PrimaryRole);

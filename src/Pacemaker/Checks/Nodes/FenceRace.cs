@@ -23,7 +23,7 @@ internal static class FenceRace
             && Written.Milliseconds(ClusterFiles.GetAttribute(delay, "value")) > 0;
         if (hasPriorityDelay) yield break;
         if (!BothMayFence(files)) yield break;
-        // A node that cannot be fenced always wins.
+        // If a node cannot be fenced, it always wins, so there is no race.
         if (UnfencedNode.FindUnfencedMembers(files).Any()) yield break;
         if (CommonDelayMs(files, devices) is not { } commonMs) yield break;
         yield return Finding.Warning(
@@ -76,7 +76,7 @@ internal static class FenceRace
 
     /// <summary>
     /// Whether both nodes may fence during a split. Without a Corosync file they are assumed to, because pcs and crmsh
-    /// set <c>two_node</c> for two nodes. A tie breaker turns that off.
+    /// set <c>two_node</c> for two nodes, which gives each node quorum alone. A tie breaker gives it to only one.
     /// </summary>
     private static bool BothMayFence(ClusterFiles files)
     {

@@ -39,6 +39,7 @@ internal static class InvalidValue
         let value = ClusterFiles.GetAttribute(pair, "value")
         where !option.Values.Split(' ').Contains(value, StringComparer.OrdinalIgnoreCase)
         select Finding.Error(
+            // The finding points at the value. The pair has at least its name, so the exception cannot occur.
             pair.Attribute("value") ?? pair.FirstAttribute ?? throw new InvalidOperationException(),
             $"{name} cannot be '{value}', so it keeps its default",
             files.SuggestionFor(value, option.Values.Split(' ')) ?? $"use one of {option.Values.Replace(" ", ", ")}");

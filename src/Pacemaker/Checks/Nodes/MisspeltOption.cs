@@ -44,6 +44,7 @@ internal static class MisspeltOption
             var name = ClusterFiles.GetAttribute(pair, "name");
             if (!knownNames.Contains(name) && files.SuggestionFor(name, knownNames) is { } suggestion)
                 yield return Finding.Error(
+                    // The finding points at the name attribute, which must exist for the name to be close to another.
                     pair.Attribute("name") ?? pair.FirstAttribute ?? throw new InvalidOperationException(),
                     $"there is no option '{name}', so it has no effect",
                     suggestion);

@@ -32,8 +32,8 @@ internal static class UnfencedNode
         node => files.FenceDevices.Any() && !files.EnabledFenceDevices.Any(device => MayFence(files, device, node)));
 
     /// <summary>
-    /// Whether SBD's watchdog covers all nodes. SBD fences each node that has no device, unless a <c>fence_watchdog</c>
-    /// device lists the nodes.
+    /// Whether all nodes are covered by the watchdog of SBD, Pacemaker's self-fencing daemon. SBD covers each node that
+    /// has no fence device, unless a <c>fence_watchdog</c> device restricts it to a list of nodes.
     /// </summary>
     private static bool HasWatchdogs(ClusterFiles files)
     {
