@@ -14,7 +14,8 @@ internal sealed class StatusComponent(ManagerView view, ClusterOverview overview
 
     /// <summary>
     /// Whether an event is for this component. That includes a new switchover without a target, because the target is
-    /// chosen from a current overview before the manager gets the command. An empty <c>Node</c> means no target.
+    /// chosen from a current overview before the manager gets the command. In such a command, <c>Node</c> is empty, and
+    /// so is <c>Once</c>, the id by which a retry is recognized.
     /// </summary>
     public static bool HandlesEvent(Event @event) => @event
         is GetStatus or GetHealthFacts or GetDatabases or GetConfiguredCib or PreviewRequest or StatusOverdue

@@ -10,7 +10,7 @@ internal sealed record AdvisedWait(string Subject, string Reason, IReadOnlyList<
 
 /// <summary>
 /// A remedy as structured data. The command line shown to people is built from these fields. The simulated operator in
-/// tests acts on the same fields, so the tests of recovery (invariant L1) exercise the advice that the status shows.
+/// tests acts on the same fields, so the invariant L1 (<c>converges</c>) tests the advice that the status shows.
 /// </summary>
 /// <param name="Subject">
 /// The id of a resource, group or ticket. For <see cref="AdviceKind.Edit"/>, it is the arguments of <c>ocf</c>, and for
