@@ -16,8 +16,8 @@ namespace Ocf.Sim;
 /// active if it also reaches its storage.
 /// </para>
 /// <para>
-/// Lists named <c>Newly…</c> hold what has happened since the checkers last ran. <see cref="ChangedAspects"/> says which
-/// kinds of state have changed, and so which checkers must run.
+/// Lists named <c>Newly…</c> hold what has happened since the checkers last ran. <see cref="ChangedAspects"/> says
+/// which kinds of state have changed, and so which checkers must run.
 /// </para>
 /// </remarks>
 internal sealed class GroundTruth

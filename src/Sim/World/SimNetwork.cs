@@ -113,10 +113,10 @@ internal sealed class SimNetwork
     public bool IsLinkHealthy(NodeId left, NodeId right) => Cables.AreHealthy(left, right);
 
     /// <summary>
-    /// Whether the node is not to blame for any link fault. That needs two things. The node and the running nodes to
-    /// which it has healthy links have a majority of the votes. And each of its bad links leads to a peer that has more
-    /// poor links than the node has bad ones, and so is the likelier cause. A link that is down may be blamed on either
-    /// end.
+    /// Whether the node is not to blame for any link fault. That needs two things. First, the node and the running
+    /// nodes to which it has healthy links must have a majority of the votes. Second, for each bad link, the peer must
+    /// be the likelier cause: the peer has more poor links than this node has bad links. A link that is cut may be
+    /// blamed on either end, and so always counts against the node.
     /// </summary>
     public bool HasGoodLinks(NodeId node)
     {
@@ -135,15 +135,18 @@ internal sealed class SimNetwork
     public bool HasBadLink(NodeId node) => !PeersOnBadLinks(node).IsEmpty;
 
     /// <summary>
-    /// Returns the peers on the node's bad links that look worse than the node only because of losses below 50 %.
-    /// Without those losses, such a peer has no more faulty links than the node, so either end may be to blame.
+    /// Returns the peers on the node's bad links for which it is unclear which end is to blame. Such a peer may look
+    /// worse than the node, but only because of losses below 50 %. Without those, it has no more faulty links.
     /// </summary>
     public NodeSet FindIndistinguishablePeers(NodeId node)
     {
         var badPeers = PeersOnBadLinks(node);
-        return badPeers.Where(
-            peer => (PeersOnBadLinks(peer) - node)
-                .Where(other => IsPoor(peer, other, lossThresholdPpm: 500_000)).Count < badPeers.Count);
+        return badPeers.Where(peer =>
+        {
+            var otherBadLinks = PeersOnBadLinks(peer) - node;
+            var otherPoorLinks = otherBadLinks.Where(other => IsPoor(peer, other, lossThresholdPpm: 500_000));
+            return otherPoorLinks.Count < badPeers.Count;
+        });
     }
 
     private void OnCablesChanged()
@@ -166,7 +169,10 @@ internal sealed class SimNetwork
         foreach (var other in _world.Configuration.AllNodes)
             if (other != node && _world.Nodes[other.Index].IsHealthy && !IsLinkHealthy(node, other))
                 badPeers += other;
-        return badPeers.IsEmpty || _unplugged.Contains(node) ? badPeers : badPeers.Where(other => !IsIsolated(other));
+
+        // An isolated peer is itself to blame for the link, unless this node is unplugged too.
+        if (badPeers.IsEmpty || _unplugged.Contains(node)) return badPeers;
+        return badPeers.Where(other => !IsIsolated(other));
     }
 
     /// <summary>Whether the node is plainly to blame for its cut links: it is unplugged, or alone in a split.</summary>
@@ -189,11 +195,13 @@ internal sealed class SimNetwork
     }
 
     /// <summary>
-    /// Counts the node's links that have an obvious fault. A slight loss does not count if the link to the peer has a
-    /// greater one (see the scenario a-slight-loss-does-not-tell-which-end-of-a-bad-link-is-at-fault).
+    /// Counts the node's links that have an obvious fault. A slight loss on one of them does not count if the link to
+    /// <paramref name="peer"/> has a greater loss (see the scenario
+    /// a-slight-loss-does-not-tell-which-end-of-a-bad-link-is-at-fault).
     /// </summary>
     private int CountPoorLinks(NodeId node, NodeId peer)
     {
+        // Quality.Missing is the share of packets that do not arrive.
         var lossToPeerPpm = Math.Max(Cables[node, peer].Quality.Missing, Cables[peer, node].Quality.Missing);
         // The threshold is in parts per million, so it lies between 10 % and 25 %.
         var lossThresholdPpm = Math.Clamp(lossToPeerPpm, 100_000, 250_000);
@@ -257,7 +265,7 @@ internal sealed class SimNetwork
         var quality = link.Quality;
         long wireDelay = 0;
         var isBlocked = link.IsCut;
-        // A link has a wire only if it has faults that depend on a packet's size or bits.
+        // A link has a SimWire only if it has faults that depend on a packet's size or bits.
         if (!isBlocked && link.Wire is { } wire)
             isBlocked = !TryTransmit(from, wire, quality, sent.Original, out wireDelay);
         if (isBlocked || DrawLoss(random, link, quality, sent.Original))

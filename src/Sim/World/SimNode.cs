@@ -24,9 +24,11 @@ internal sealed class SimNode : IWorldPart, IClock
     // How often the daemon has left the cluster with all resources stopped, which counts like a boot.
     private int _departures;
 
-    // If peers have refused the last incarnation: the higher number that they remember, which the next must exceed.
-    // Otherwise zero.
+    // If peers have refused the last incarnation, this is the higher incarnation number that they remember for this
+    // node. The next incarnation must exceed it. Otherwise zero.
     private ulong _refusedUpTo;
+
+    // Whether a start of the daemon is scheduled.
     private bool _isRestarting;
 
     // Whether the daemon has left for lack of disk space, and restarts only once there is space again.
@@ -140,7 +142,9 @@ internal sealed class SimNode : IWorldPart, IClock
     /// </summary>
     public bool LeftCleanly { get; private set; }
 
-    /// <summary>The daemon has left the cluster cleanly and ends when its step does.</summary>
+    /// <summary>
+    /// Set when the daemon has said goodbye to the cluster. It ends once it has handled the current input.
+    /// </summary>
     public bool HasLeft { get; set; }
 
     /// <summary>How the daemon's last departure was meant to end, such as by detaching or restarting.</summary>
@@ -212,6 +216,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public void StartDaemon()
     {
+        // On a suspended machine, TryDefer postpones the call until the machine wakes.
         if (!HasPower || IsRunning || _suspension.TryDefer(StartDaemon)) return;
         Program.File = FenceAgents.ApplyAgentScopes(Program.StaleFileOnDisk ?? Program.File, running: null);
         // If reading a fence agent's meta-data has hung, the daemon starts that much later.
@@ -227,6 +232,7 @@ internal sealed class SimNode : IWorldPart, IClock
         var store = Disk.Open();
         if (store.Fault != "")
         {
+            // The attempt counts as an incarnation that has ended at once.
             IncarnationCount++;
             _world.Report(
                 Id, new PartChanged(MachinePart.Disk, $"does not start: its store is damaged: {store.Fault}"));
@@ -258,6 +264,7 @@ internal sealed class SimNode : IWorldPart, IClock
         _refusedUpTo = 0;
         _world.Truth.OnDaemonChanged(Id, isRunning: true, "starts its daemon");
         var clockIncarnation = Incarnations.FromWallClock(Clock.GetUnixMilliseconds(now));
+        // The third argument identifies the boot.
         host.Start(_world.RecordCache.Decode(store), clockIncarnation, $"{PowerGeneration}.{_departures}", Date);
         Disk.RecordStart(host.Incarnation);
         Disk.Space.OnStart();
@@ -433,6 +440,7 @@ internal sealed class SimNode : IWorldPart, IClock
             if (Departure is { Restarts: true }) RestartDaemon(_awaitsSpace ? "waits for space" : "waits for quorum");
         }
 
+        // A daemon that has left is gone by now. Otherwise end the incarnation only if its host has halted.
         if (!host.IsHalted || _host != host) return;
         if (_world.Options.CrashAt is { PowerToo: true }) PowerOff("loses its power in the middle of a step");
         else EndIncarnation(host.HaltReason);

@@ -10,9 +10,9 @@ namespace Ocf.Sim;
 /// each standby and gives it a promotion score. Without a primary, a standby whose status is good raises its own score.
 /// </summary>
 /// <remarks>
-/// MODEL: standbys compare their positions in one round, not in three monitors. A demoted primary runs on as a standby,
-/// and needs no operator to remove its lock file. A monitor leaves a write that fails to the next monitor. Like the
-/// real agent it reads its node's copy of the attributes, however old that is.
+/// MODEL: standbys compare their log positions at once, whereas the real agent needs three monitors. A demoted primary
+/// keeps running as a standby, and needs no operator to remove its lock file. If a monitor's write fails, the next
+/// monitor repeats it. Like the real agent, the model reads its node's copy of the attributes, however old that is.
 /// </remarks>
 internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, SimDatabase database)
 {
@@ -101,15 +101,17 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         }
 
         if (setsScore) yield return new(ScoreAttributeOf(node.Id), NoScore);
+
+        // Without a primary, the best standby raises its own score, so that the cluster promotes it.
         if (call.Action is AgentAction.Start or AgentAction.Monitor && !Primaries.Overlaps(Members)
             && IsPromotionCandidate)
             yield return new(ScoreAttributeOf(node.Id), PrimaryScore);
     }
 
     /// <summary>
-    /// Updates a standby's status and score. The successors are the standbys that may take over, and with synchronous
-    /// replication those that commits wait for. Commits begin to wait for the standby before it is marked as fit, and
-    /// stop only after that mark is removed.
+    /// Updates a standby's status and score. The primary's successors are the standbys that may take over. With
+    /// synchronous replication, commits wait for them. The order matters: a standby becomes a successor before its
+    /// attributes say that it is fit for promotion, and ceases to be one only after they say that it is not.
     /// </summary>
     private IEnumerable<AttributeValue> UpdateStandby(NodeId standby)
     {
@@ -128,7 +130,7 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         // With synchronous replication, only one standby is synchronous: this one, unless another is already.
         var isSynchronous = database.IsSynchronous && (successors - standby).IsEmpty;
         if (isSynchronous || !database.IsSynchronous) database.SetSuccessors(node.Id, successors + standby);
-        // Of several asynchronous standbys it is not known in advance which will be ahead.
+        // With several asynchronous standbys, none gets a score yet, because it is unknown which will be ahead.
         var score = isSynchronous || world.Configuration.AllNodes.Count <= 2 ? SuccessorScore : NoScore;
         foreach (var change in SetStatusAndScore(standby, isSynchronous ? Synchronous : Asynchronous, score))
             yield return change;
@@ -168,7 +170,8 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     }
 
     /// <summary>
-    /// Whether the status allows a promotion. A copy without a status passes, as before the first one.
+    /// Whether the status allows a promotion. A copy without a status passes, because no copy has a status before the
+    /// first promotion.
     /// </summary>
     private bool HasGoodStatus(NodeId member)
     {

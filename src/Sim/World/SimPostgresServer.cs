@@ -11,10 +11,16 @@ namespace Ocf.Sim;
 /// synchronous replication rule takes effect after a delay. An interrupted job leaves unusable data.
 /// </summary>
 /// <remarks>
-/// A position in the WAL is a count of writes, and a timeline is the part of the WAL that one primary has written. Time
-/// does not pass by events here. The owner calls <see cref="AppendWrites"/>, <see cref="ReceiveWal"/> and
-/// <see cref="Advance"/>, and each field named <c>…AtMs</c> is the time at which something is or was due. A job is a
-/// background task that gets data from elsewhere: a rewind, a new copy, or a fetch of WAL from the archive.
+/// <para>
+/// A position in the WAL is a count of writes, and a timeline is the part of the WAL that one primary has written. A
+/// job is a background task that gets data from elsewhere: a rewind, a new copy, or a fetch of WAL from the archive.
+/// The rule is the primary's synchronous replication rule, which names the standbys that a commit waits for.
+/// </para>
+/// <para>
+/// This class schedules no events. Its owner calls <see cref="AppendWrites"/>, <see cref="ReceiveWal"/> and
+/// <see cref="Advance"/> to account for the time that has passed. Each field named <c>…AtMs</c> is the time at which
+/// something is or was due.
+/// </para>
 /// </remarks>
 /// <param name="faults">The database faults of the node, shared by its copies of all major versions.</param>
 internal sealed class SimPostgresServer(
@@ -44,7 +50,8 @@ internal sealed class SimPostgresServer(
     private SyncRule _rule = SyncRule.Never;
     private SimPostgresServer? _source;
 
-    // The primary to which a diverged standby reports the end of its own WAL as flushed.
+    // Set if this standby's WAL has diverged from its primary's. The standby still reports the end of its own WAL as
+    // flushed, so that primary may wrongly count it as having the writes.
     private SimPostgresServer? _misledPrimary;
 
     // The timeline whose history the running server has fetched last.
@@ -53,7 +60,7 @@ internal sealed class SimPostgresServer(
     // The data to which the fault RolledBack resets this copy.
     private SimWal? _backup;
 
-    // Whether that fault has reset the data, and the copy has had no new id or data since.
+    // Whether the fault RolledBack has reset the data, and the copy has had no new id or data since.
     private bool _isRolledBack;
 
     // Whether a part of the data is missing, or has been missing since the server last ran.
@@ -118,6 +125,7 @@ internal sealed class SimPostgresServer(
 
     public bool IsArchiving => (IsPrimary || IsStreaming) && !HoldsArchiving && !HasFault(DatabaseFault.ArchiveFails);
 
+    /// <summary>Whether the copy has a fault that is more serious than refused sessions or failed archiving.</summary>
     public bool IsBroken =>
         faults.Exists(each => each is not (DatabaseFault.RefusesSessions or DatabaseFault.ArchiveFails));
 
@@ -198,8 +206,8 @@ internal sealed class SimPostgresServer(
         // An upgrade converts the data of the old version, which this node must hold as the last primary.
         var oldServer = procedure.From is { } from ? replication.GetOrAddServer(node, from.Version) : null;
         Stop(isClean: false);
-        Worker.BeginJob(
-            record, procedure, (Wal, _report), RetainedWal, oldServer?.Name == record.Primary ? oldServer?.Wal : null);
+        var lastPrimaryWal = oldServer?.Name == record.Primary ? oldServer?.Wal : null;
+        Worker.BeginJob(record, procedure, (Wal, _report), RetainedWal, lastPrimaryWal);
         Wal = null;
         _report = LocalCopy.Empty with { Data = CopyData.Partial };
         _wasStoppedCleanlyAsPrimary = false;
@@ -232,8 +240,9 @@ internal sealed class SimPostgresServer(
     {
         if (Wal is not { } wal || !IsDown || !_wasStoppedCleanlyAsPrimary || IsIncomplete)
             throw new InvariantViolation("a copy resumes that was not stopped cleanly as a primary");
-        if (replication.Servers.Any(each => each.Wal?.Timeline == wal.Timeline && each.Wal?.End > wal.End))
-            replication.ReportFork(node);
+        var hasOtherCopyContinued =
+            replication.Servers.Any(each => each.Wal?.Timeline == wal.Timeline && each.Wal?.End > wal.End);
+        if (hasOtherCopyContinued) replication.ReportFork(node);
         _wasStoppedCleanlyAsPrimary = false;
         _hasRaisedLimit = false;
         replication.IsLimitLowered = true;
@@ -264,6 +273,7 @@ internal sealed class SimPostgresServer(
 
     public void InjectFault(DatabaseFault fault)
     {
+        // RolledBack strikes once, by resetting the data to the backup. All other faults last until they are removed.
         if (fault != DatabaseFault.RolledBack)
         {
             faults.Add(fault);
@@ -326,6 +336,7 @@ internal sealed class SimPostgresServer(
     /// </summary>
     public void Stop(bool isClean)
     {
+        // In a clean stop, each standby that has caught up receives the rest of the WAL.
         foreach (var standby in replication.Servers.Where(each => isClean && each._source == this && each.IsStreaming))
         {
             standby.Wal = Wal;
@@ -409,6 +420,8 @@ internal sealed class SimPostgresServer(
     public void ReceiveWal(long elapsedMs)
     {
         if (_source is not { Wal: { } sourceWal } source || Wal is not { } ownWal) return;
+
+        // Receive as much as the rate allows, but stay behind a primary by the lag.
         var end = Math.Min(ownWal.End + elapsedMs * CatchUpWritesPerMs, sourceWal.End - (source.IsPrimary ? _lag : 0));
         if (end > ownWal.End && !HasFault(DatabaseFault.CannotFlush))
         {
@@ -498,8 +511,9 @@ internal sealed class SimPostgresServer(
             return;
         }
 
-        // Once the server has fetched a timeline's history, it follows no source whose WAL took another branch at that
-        // timeline's fork, until it restarts.
+
+        // Once the server has fetched the history of a timeline, it insists on that timeline until it restarts. So it
+        // refuses a source whose WAL continues on another timeline at the point where that one forked off.
         if (_targetTimeline?.Parent is { } fork && sourceWal.UpTo(fork.End + 1).Timeline != _targetTimeline) return;
         _targetTimeline = sourceWal.Timeline;
         if (_targetTimeline.Number > _report.NewestTimeline)
@@ -549,6 +563,7 @@ internal sealed class SimPostgresServer(
         Wal = wal;
         _oldestWrite = wal.End;
         _unreplayedWrites = 0;
+        // MODEL: the backup for the fault RolledBack has the first three quarters of the WAL.
         _backup = wal.UpTo(wal.End * 3 / 4);
         _isRolledBack = false;
         _report = _report with { Data = CopyData.Whole, NewestTimeline = wal.Timeline.Number };

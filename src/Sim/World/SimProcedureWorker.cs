@@ -7,27 +7,34 @@ namespace Ocf.Sim;
 /// <summary>
 /// Simulates a database copy's work for a procedure: its checks, and the job that builds new data for a restore or an
 /// upgrade. MODEL: one check in twenty fails, and one job in six. A job's output and the data that it set aside survive
-/// a loss of power. A restore uses whatever WAL is available, and leaves it to the rules to notice if that is too
-/// little.
+/// a loss of power. A restore replays whatever WAL is available. Noticing that this is too little is left to the
+/// production code under test.
 /// </summary>
 /// <remarks>
 /// A procedure first checks (<see cref="BeginCheck"/>). Then one node sets its data aside and runs the job
 /// (<see cref="BeginJob"/>). Finally it either adopts the new data (<see cref="AdoptNewData"/>), or gets the old data
 /// back (<see cref="RestoreSetAsideData"/>).
+/// <para>A database's content is modelled by its log, so a <see cref="SimWal"/> stands for a whole database.</para>
 /// </remarks>
 internal sealed class SimProcedureWorker(SimReplication replication, RandomSource random)
 {
-    // The data that the job has set aside: its WAL, and the report that described it.
+    // The database that the job has set aside, and the report that described it.
     private (SimWal? Wal, LocalCopy Shown) _setAsideData;
 
-    // The WAL of the new data, and the WAL that it is made from; null if the job cannot succeed.
+    // The database that the job builds, and the database from which it is built; null if the job cannot succeed.
     private (SimWal Wal, SimWal Source)? _result;
 
-    // The WAL that a restore can replay besides the archive: that which the check fetched from other copies, that of
-    // the data set aside, and that of the data that the last adoption replaced.
-    private SimWalRange[] _fetchedWal = [], _setAsideWal = [], _replacedWal = [];
+    // The next three fields hold the WAL files that a restore can replay besides the archive.
+    // The files that the check fetched from other copies.
+    private SimWalRange[] _fetchedWal = [];
 
-    // The data that the last adoption replaced. A restore that undoes that adoption needs its WAL.
+    // The files of the database that was set aside.
+    private SimWalRange[] _setAsideWal = [];
+
+    // The files of the database that the last adoption replaced.
+    private SimWalRange[] _replacedWal = [];
+
+    // The database that the last adoption replaced. A restore that undoes that adoption aims for this state.
     private SimWal? _replacedData;
     private DatabaseGoal? _goal;
     private long _endsAtMs;
@@ -73,10 +80,11 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
 
         Replacement = new(procedure.Id);
         Work = new(procedure.Round, Failure: null);
-        Job = procedure.From is null ? CopyJob.Restore : CopyJob.Upgrade;
+        var isRestore = procedure.From is null;
+        Job = isRestore ? CopyJob.Restore : CopyJob.Upgrade;
         _endsAtMs = replication.NowMs + random.Between(500, 6000);
         _goal = procedure.Goal;
-        _result = procedure.From is null ? PlanRestore(record, procedure.Goal) : PlanUpgrade(record, lastPrimaryWal);
+        _result = isRestore ? PlanRestore(record, procedure.Goal) : PlanUpgrade(record, lastPrimaryWal);
     }
 
     /// <summary>
@@ -111,6 +119,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
         _fetchedWal = [];
     }
 
+    /// <summary>Forgets the new and the set-aside data, because the copy's data is being erased.</summary>
     public void Erase() => Replacement = null;
 
     public (SimWal Wal, ulong Id) AdoptNewData(NodeId node)

@@ -60,8 +60,8 @@ internal sealed class SimReplication : IDatabaseTruth
     public int CompletedProcedureCount => _finishedProcedureIds.Count;
 
     /// <summary>
-    /// The nodes of the procedure that a primary knows as open. None in the stage <c>Ready</c>, which waits for an
-    /// operator.
+    /// The nodes that take part in the unfinished procedure, such as a restore, as the primary knows it. Empty if there
+    /// is none, or if it waits for an operator in the stage <c>Ready</c>.
     /// </summary>
     public NodeSet NodesInOpenProcedure
     {
@@ -96,8 +96,9 @@ internal sealed class SimReplication : IDatabaseTruth
     public bool IsBroken => Array.Exists(Servers, each => each.IsBroken);
 
     /// <summary>
-    /// The nodes among which the invariant L1 demands a promotion: those that the rules find eligible. If all copies
-    /// are available and none has lost data, they include the last primary, whatever the rules under test say.
+    /// The nodes of which one must be promoted, according to the invariant L1 (the cluster converges). These are the
+    /// nodes that the production code finds eligible. As a check that is independent of that code, the last primary
+    /// also counts if all copies are running and none has lost data.
     /// </summary>
     public NodeSet Candidates
     {
@@ -130,6 +131,7 @@ internal sealed class SimReplication : IDatabaseTruth
     /// </summary>
     public void OnStarting(NodeId node, Resource definition)
     {
+        // A keeper has settings only while its instance runs.
         if (Keepers[node.Index].Settings is not null) return;
         var versionText = DatabaseSettings.CreateParameterLookup(definition)(ServerPlace.VersionKey);
         Servers[node.Index] = GetOrAddServer(node, int.TryParse(versionText, out var version) ? version : FirstVersion);
@@ -144,8 +146,8 @@ internal sealed class SimReplication : IDatabaseTruth
     }
 
     /// <summary>
-    /// Records a restart command, because the operator's command justifies each stop that its procedure needs, however
-    /// late.
+    /// Records a restart command for the checkers. A procedure may stop instances long after the operator ordered it,
+    /// and each such stop is still justified by that order.
     /// </summary>
     public void OnProcedureAdvancing() =>
         _world.Truth.CommandRecorder.Record(OperatorAction.Restart, node: default, _resource);
@@ -158,7 +160,7 @@ internal sealed class SimReplication : IDatabaseTruth
         _world.ReportWrongAnswer(
             $"{_world.Configuration.NameOf(node)} resumes a timeline that another copy has continued");
 
-    /// <summary>Returns a unique id in place of a random number.</summary>
+    /// <summary>Returns a unique id, where the real system would use a random 64-bit number.</summary>
     public ulong NextId() => ++_lastId << 32;
 
     public bool AreConnected(NodeId first, NodeId second) =>

@@ -8,19 +8,18 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// Simulates another site of one ticket, or a copy of this site, as one process around the real
-/// <see cref="TicketClient"/>. MODEL: it is the worst case that the assumptions allow. It starts its resources at once,
-/// needs all of <c>acquire-after</c> to stop them after an expiry, and has the slowest permitted clock. A lessee is a
-/// random id that tells a cluster from a copy with the same name. Only a copy of this site sends one; other sites do
-/// not, like release 0.2.0.
+/// <see cref="TicketClient"/>. MODEL: it behaves as badly as the assumptions allow. It starts its resources at once,
+/// needs all of <c>acquire-after</c> to stop them after its lease has expired, and has the slowest permitted clock.
 /// </summary>
 internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ticket) : IControllableRivalSite
 {
     private const int MaxAttempts = 30;
 
+    // The slowest permitted clock, which loses 9 %.
     private readonly NodeClock _clock = new(offsetTicks: 0, driftPpm: -90_000);
     private readonly List<OtherSiteAction> _faults = [];
 
-    // The pending commands by which the site takes the ticket: false for the revocation, then true for the grant.
+    // The pending commands by which the site takes the ticket. Each item says whether it is a grant or a revocation.
     private readonly Queue<bool> _commands = new();
     private TicketClient _client = NewClient(world, name, ticket);
 
@@ -63,6 +62,7 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     {
         if (act == OtherSiteAction.AcquireTicket)
         {
+            // First revoke the ticket from its holder, then grant it to this site.
             _commands.Enqueue(false);
             _commands.Enqueue(true);
         }
@@ -118,14 +118,18 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
         world.Witnesses.Schedule(_clock.ToVirtualTime(nextTimerAt.Ticks) - world.Simulation.Now, Advance);
     }
 
+    /// <summary>
+    /// Creates the client. A copy of this site sends a random id (the lessee), by which arbiters tell it from the
+    /// original with the same name. Other sites send none (zero), like release 0.2.0.
+    /// </summary>
     private static TicketClient NewClient(World world, string name, ArbitratedTicket ticket) =>
         new(name, ticket, name == world.Configuration.Name ? world.Witnesses.NewIdentity() : 0);
 
     /// <summary>The operator repeats a command at each poll until it is done.</summary>
     private void AdvanceCommands()
     {
-        // The first attempt begins at once, and a retry at the next poll. Advance returns null until there is an
-        // answer.
+        // The first attempt begins at once, and a retry at the next poll. TicketChange.Advance returns null until the
+        // command has an answer.
         if (_commands.TryPeek(out var isGrant) && (_attempts == 0 || Now >= _client.NextPoll))
             _change ??= new TicketChange(name, _client, new ChangeTicket(Ticket, isGrant, IsForced: true));
         if (_change?.Advance() is not { } answer) return;

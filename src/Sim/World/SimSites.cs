@@ -7,8 +7,9 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates the other sites that compete for the arbitrated tickets. MODEL: when a run begins, the arbiters know each
-/// ticket and are out of quarantine, the wait of an arbiter that may have forgotten a lease. Their clocks are exact.
+/// Simulates the other sites that compete for the arbitrated tickets. MODEL: when a run begins, the arbiters already
+/// know each ticket, and their clocks are exact. They are also past their quarantine, which is the time for which an
+/// arbiter that may have forgotten a lease grants none.
 /// </summary>
 internal sealed class SimSites : ITicketTruth
 {
@@ -56,6 +57,7 @@ internal sealed class SimSites : ITicketTruth
     /// </summary>
     public bool CanAcquire(ArbitratedTicket ticket, NodeId node)
     {
+        // Collect the terms of the arbiters that the node reaches. OfType drops a shared arbiter that has a fault.
         var terms = (
             from host in ticket.Arbiters.Select(each => each.Host)
             where _world.Witnesses.GetArbiter(host).IsAvailableTo(node)
@@ -109,8 +111,11 @@ internal sealed class SimSites : ITicketTruth
     private static bool IsClockSlow(SimNode node)
     {
         if (node.Clock.IsFrozen) return true;
-        // The clock is too slow if it stays behind real time even when it is sped up by the allowed drift.
-        var ratePpm = 1_000_000 + node.Clock.DriftPpm;
-        return ratePpm * (100 + ArbitratedTicket.MaxDriftPercent) < 1_000_000 * 100;
+
+        // The clock is too slow if it stays behind real time even when it is sped up by the allowed drift. Both sides
+        // are multiplied by 100, to avoid a division.
+        const int realRatePpm = 1_000_000;
+        var ratePpm = realRatePpm + node.Clock.DriftPpm;
+        return ratePpm * (100 + ArbitratedTicket.MaxDriftPercent) < realRatePpm * 100;
     }
 }

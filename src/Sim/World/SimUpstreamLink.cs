@@ -4,15 +4,28 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Simulates a standby's link to its upstream server: the checks of that server, and the WAL receiver that may connect
-/// to it.
+/// Simulates a PostgreSQL standby's link to its upstream server. The standby first checks the upstream, which reads
+/// what WAL that server has. It then attaches, which configures it to stream. After the next reload of its settings,
+/// its WAL receiver process may connect.
 /// </summary>
 internal sealed class SimUpstreamLink(SimReplication replication, RandomSource random)
 {
+    // What the last check found; null if it failed or has not ended.
     private UpstreamWal? _checkResult;
     private long? _checkEndsAtMs;
-    private long _attachedAtMs, _receiverEndsAtMs;
-    private bool _isSettingLoaded, _hasStreamed, _hasFailed;
+
+    // From this time on, a reload picks up the setting that Attach has made.
+    private long _attachedAtMs;
+
+    // After a detach, the WAL receiver keeps running until this time.
+    private long _receiverEndsAtMs;
+    private bool _isSettingLoaded;
+
+    // Whether the standby has streamed since it last attached.
+    private bool _hasStreamed;
+
+    // Whether the last attachment ended without any streaming, and nothing has streamed since.
+    private bool _hasFailed;
 
     /// <summary>
     /// Whether the standby is configured to stream from its upstream. It connects only after a reload.

@@ -55,8 +55,8 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     }
 
     /// <summary>
-    /// Returns a new witness identity. Real identities are random. These are even, because a disk's tag is its identity
-    /// plus one and must not equal an arbiter's identity.
+    /// Returns a new identity for a witness, where a real one would be random. The numbers are even, because a quorum
+    /// disk also uses its identity plus one as a tag, and that must not equal an arbiter's identity.
     /// </summary>
     public ulong NewIdentity()
     {
@@ -68,9 +68,9 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     public bool IsReachableFrom(NodeId node)
     {
         var quorum = world.Configuration.Quorum;
-        return quorum.Device is { } device
-            ? IsHealthy(device.Arbiter.Host) && !world.Network.Cables.Unplugged.Contains(node)
-            : quorum.Disk is { Devices: var paths } && 2 * paths.Count(IsHealthy) > paths.Count;
+        if (quorum.Device is { } device)
+            return IsHealthy(device.Arbiter.Host) && !world.Network.Cables.Unplugged.Contains(node);
+        return quorum.Disk is { Devices: var paths } && 2 * paths.Count(IsHealthy) > paths.Count;
 
         bool IsHealthy(string name) => _disks.GetValueOrDefault(name) is not { IsUsedByCopy: true }
             && !_faults.Exists(fault => fault.Kind != WitnessFaultKind.Heuristics && fault.Affects(name, node));
@@ -80,6 +80,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     public Action InjectFault(WitnessFault fault)
     {
         OnFaultChanged();
+        // A wipe destroys the witness's store once, and is not kept as a lasting fault.
         var wipes = fault.Kind == WitnessFaultKind.Wipe;
         if (wipes) WipedAt = LastFaultChangeAt;
         else _faults.Add(fault);
@@ -114,6 +115,7 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         foreach (var disk in _disks.Values.Where(each => each.IsUsedByCopy))
         {
             disk.IsUsedByCopy = false;
+            // Record the loss of the disk once more, so that it is dated to the end of the copy's use.
             OnDiskUsedByCopy();
         }
     }
@@ -121,8 +123,8 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
     public bool HasFault(WitnessFaultKind kind, string name, NodeId? node = null) =>
         FindFault(kind, name, node) is not null;
 
+    /// <summary>Whether a fault makes the node's heuristics fail, whichever witness that fault names.</summary>
     public bool FailsHeuristics(NodeId node) =>
-        // The fault is matched against its own witness name, so only the node decides.
         _faults.Exists(fault => fault.Kind == WitnessFaultKind.Heuristics && fault.Affects(fault.Name, node));
 
     /// <summary>Returns the travel time of one request or reply.</summary>
@@ -141,9 +143,9 @@ internal sealed class SimWitnesses(World world) : IWorldPart, IWitnessTruth
         if (ledger.Grants is not [.., var grant] || Grants.Contains(grant)) return;
         if (CopiedGenerations.Contains(ledger.Generation)) return;
         Grants.Add(grant);
-        if (Clones.Exists(
-            clone => grant.Members == NodeSet.Of(clone.Node) && IsOriginalActive(clone.Node, clone.Since)))
-            StolenGrants.Add(grant);
+        var isStolen = Clones.Exists(
+            clone => grant.Members == NodeSet.Of(clone.Node) && IsOriginalActive(clone.Node, clone.Since));
+        if (isStolen) StolenGrants.Add(grant);
         var members = world.Configuration.NamesOf(grant.Members & world.Configuration.AllNodes);
         world.Report(node: null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));
     }

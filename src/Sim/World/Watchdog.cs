@@ -13,7 +13,8 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class Watchdog(World world, SimNode node) : IWorldPart
 {
-    // The codes of the events that this class schedules. Code 0 is the expiry of the timer.
+    // The codes of the events that this class schedules.
+    private const int ExpiryCode = 0;
     private const int BootCode = 1;
     private const int CallReturnsCode = 2;
 
@@ -73,6 +74,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         _calls.Clear();
         _lastFeed = null;
         _wasSlow = false;
+        // As on Linux, closing the device feeds it one last time, and its timer keeps running.
         if (_isOpen) Feed();
         _isOpen = false;
         _isResetting = false;
@@ -106,6 +108,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
             return;
         }
 
+        // The timer has expired.
         node.PowerOff("is reset by its watchdog");
         world.Simulation
             .Schedule(TimeSpan.TicksPerMillisecond, new ScheduledEvent(this, BootCode, Number: _timerGeneration));
@@ -145,10 +148,12 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     {
         if (_isResetting) return PowerOutcome.Off;
         _timerGeneration++;
-        var seconds = call.Action == PowerAction.Off ? 1 : Math.Max(1, call.Timeout.Ticks / TimeSpan.TicksPerSecond);
+        var startsReset = call.Action == PowerAction.Off;
+        var stopsWatchdog = call.Action == PowerAction.On;
+        var seconds = startsReset ? 1 : Math.Max(1, call.Timeout.Ticks / TimeSpan.TicksPerSecond);
         _timeoutTicks = seconds * TimeSpan.TicksPerSecond;
-        _isOpen = call.Action != PowerAction.On;
-        _isResetting = call.Action == PowerAction.Off;
+        _isOpen = !stopsWatchdog;
+        _isResetting = startsReset;
         if (_isOpen) Feed();
         return _isResetting ? PowerOutcome.Off : PowerOutcome.On;
     }
@@ -160,6 +165,6 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     private void Feed()
     {
         _timerGeneration++;
-        world.Simulation.Schedule(_timeoutTicks, new ScheduledEvent(this, Code: 0, Number: _timerGeneration));
+        world.Simulation.Schedule(_timeoutTicks, new ScheduledEvent(this, ExpiryCode, Number: _timerGeneration));
     }
 }

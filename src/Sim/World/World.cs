@@ -9,7 +9,8 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// One simulated world: machines, links, disks, power switches and agents, running on one thread and one virtual clock.
-/// All nondeterminism comes from the choices, so every run is a function of (binary, configuration, options, choices).
+/// All nondeterminism comes from <see cref="Choices"/>, the source of random decisions. So the same binary,
+/// configuration, options and choices always give the same run.
 /// </summary>
 internal sealed class World : IHostObserver
 {
@@ -88,6 +89,7 @@ internal sealed class World : IHostObserver
 
     public Trace Trace { get; }
 
+    /// <summary>The run's timeline, whose entries are called key events.</summary>
     public KeyEventLog Chronicle { get; } = new();
 
     public ExemptionLog Exemptions { get; } = new();
@@ -103,6 +105,7 @@ internal sealed class World : IHostObserver
     /// <inheritdoc cref="IServiceTruth.InjectedFaults"/>
     public List<InjectedFault> InjectedFaults { get; } = [];
 
+    /// <summary>The test oracle: what really happens, whatever the nodes believe.</summary>
     public GroundTruth Truth { get; }
 
     public CoverageCounter CoverageCounter { get; }
@@ -239,6 +242,7 @@ internal sealed class World : IHostObserver
         machine.CountStep();
     }
 
+    /// <summary>Passes an event that a node's component has raised to the parts of the world that follow it.</summary>
     void IHostObserver.OnRaised(NodeId node, int component, Event raised)
     {
         if (raised is PeerMisbehaved misbehaviour) CheckRejectedMessage(node, component, misbehaviour);
@@ -256,6 +260,8 @@ internal sealed class World : IHostObserver
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
             Truth.OnResourceFailed(
                 IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
+
+        // Note for the exemptions whether the departed node still runs a resource that its cluster file has deleted.
         if (raised is NodeDeparted or LeftCluster)
         {
             var departedNode = (raised as NodeDeparted)?.Node ?? node;
@@ -269,8 +275,9 @@ internal sealed class World : IHostObserver
 
     /// <summary>
     /// Throws if a node has rejected the message of a correct peer. A node checks its peers' messages instead of
-    /// asserting on them, so a failed check among correct nodes is a bug in Ocf. The exception is a lost commit: two
-    /// correct logs can then contradict each other, and the check of an offered snapshot rightly reports that.
+    /// asserting on them, so a failed check among correct nodes is a bug in Ocf. The exception is a run in which a
+    /// fault has destroyed committed data. The logs of two correct nodes can then contradict each other, and a node
+    /// rightly rejects the other's snapshot.
     /// </summary>
     private void CheckRejectedMessage(NodeId node, int component, PeerMisbehaved misbehaviour)
     {

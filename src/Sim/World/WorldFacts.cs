@@ -11,6 +11,7 @@ namespace Ocf.Sim;
 /// <summary>
 /// Exposes the ground truth of the simulated world through the interfaces that scenarios, checkers and meters query.
 /// </summary>
+/// <remarks>The members are documented on those interfaces. Comments here add only what a name leaves open.</remarks>
 internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     : IServiceTruth, ITransitionTruth, IDryRunTruth, IConditionTruth
 {
@@ -70,8 +71,10 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public IReadOnlyList<IClientTimes> Clients { get; init; } = [];
 
+    /// <summary>Whether the node has ever tried to read the disk of this poison pill device.</summary>
     public bool HasRead(int device, NodeId node) => world.FenceDevices[device].Readers.Contains(node);
 
+    /// <summary>Returns the nodes that a fault has kept from registering on this poison pill device.</summary>
     public NodeSet UnregisteredOn(int device) => world.FenceDevices[device].Unregistered;
 
     public bool AreSwitchesHealthy
@@ -159,6 +162,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public int NewestLevelOf(NodeId node) => world.Nodes[node.Index].Program.RunningLevels.Newest;
 
+    /// <summary>Whether the link between the two has no fault at all, in either direction.</summary>
     public bool AreInContact(NodeId left, NodeId right) => world.Network.IsLinkHealthy(left, right);
 
     public bool AreCutForGood(NodeId left, NodeId right) => world.Network.AreCutUntilRepaired(left, right);
@@ -172,10 +176,10 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public bool IsWanted(int group) => OperatorIntent.ShouldRun(group) && !LostCommands.IsGroupHeldDown(group);
 
     /// <summary>
-    /// Returns whether the resource can be expected to run on the node. It cannot while its agent gives false results
-    /// on any node, because a resource that is reported as running is not started. It cannot where it has failed,
-    /// because a node counts failures for as long as its daemon runs, and may keep the resource away. Nor can it on a
-    /// node where a stop has failed: that node gets no more resources, and is fenced if another node can fence it.
+    /// Returns whether the resource can be expected to run on the node. It cannot in these cases. Its agent gives false
+    /// results on some node, because a resource that is wrongly reported as running is not started. It has failed on
+    /// this node, which counts failures for as long as its daemon runs, and may keep the resource away. Any stop has
+    /// failed on this node, which then gets no more resources, and is fenced if another node can fence it.
     /// </summary>
     public bool? MayRun(int resource, NodeId node)
     {
@@ -247,18 +251,20 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     bool IExactTruth.IsAgentRunning(NodeId node) => world.Nodes[node.Index].Agents.IsAnyRunning;
 
-    public IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) =>
-        world.Nodes[node.Index].Stack?.Of<IAttributes>().All.Changes is { } attributes
-            ? world.Sites?.WithLeases(attributes) ?? attributes
-            : null;
+    /// <summary>Returns the node's copy of the attributes, including leased tickets; null if it is down.</summary>
+    public IReadOnlyList<AttributeValue>? AttributesOn(NodeId node)
+    {
+        if (world.Nodes[node.Index].Stack?.Of<IAttributes>().All.Changes is not { } attributes) return null;
+        return world.Sites?.WithLeases(attributes) ?? attributes;
+    }
 
     public ITicketTruth? Tickets => world.Sites;
 
     public bool HasFailedStop(NodeId node) => world.Truth.Machines[node.Index].IncarnationOfLastFailedStop > 0;
 
     /// <summary>
-    /// Returns when the link between the two was last faulty while only a slight loss showed the peer to be at fault;
-    /// null if never.
+    /// Returns the last time at which it was unclear whether the node or the peer was to blame for the faulty link
+    /// between them, because only a slight packet loss pointed to the peer. Null if that was never so.
     /// </summary>
     public long? LookedAlikeAt(NodeId node, NodeId peer) => world.Truth.Machines[node.Index].LookedAlikeAt(peer, Now);
 
@@ -278,6 +284,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     /// <summary>Returns the nodes from which a current or recent command may move the group.</summary>
     public NodeSet OrderedOff(int group) => world.Truth.CommandRecorder.ExcludedNodesOf(group);
 
+    /// <summary>Whether an operator has asked to fence the node's present incarnation.</summary>
     public bool IsOrderedFenced(NodeId node) => world.Truth.CommandRecorder.Fenced.Contains((node, LifeOf(node)));
 
     /// <summary>Returns how many transaction branches are prepared in the node's store.</summary>
@@ -286,6 +293,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     /// <summary>For a clone with <c>notify</c>: how many notifications its instances have missed.</summary>
     public int MissedNews(int resource) => world.Truth.MissedNotifications(resource);
 
+    /// <summary>Returns how many instances of the resource run with outdated settings.</summary>
     public int Outdated(int resource) => world.Truth.CountOutdated(resource);
 
     public NodeSet OutdatedOn(int resource) => world.Truth.Copies.OutdatedOn(Cluster.Resources[resource]);
@@ -351,6 +359,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public bool FailsRequest(int device, NodeId requester, NodeId target) =>
         world.FenceDevices[device].PreventsFencing(requester, target);
 
+    /// <summary>The nodes whose daemon believes that no fence device keeps it from its storage.</summary>
     public NodeSet NodesKnownUnfenced => world.Truth.Beliefs.SureOfStorage;
 
     public NodeSet SlowNodes => Nodes.Where(node => world.Nodes[node.Index].IsStarved);
@@ -374,12 +383,13 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     public bool IsEnablePending(int group) => OperatorIntent.IsEnablePending(group);
 
     /// <summary>Returns the cluster's health as the node judges it; null unless it is the coordinator.</summary>
-    public HealthLevel? HealthOn(NodeId node) =>
-        world.Nodes[node.Index] is { HasManager: true, Stack: { } stack } machine
-        && stack.Of<IManager>().IsCoordinator
-            ? StatusBuilder.EvaluateHealth(
-                new HostFacts(stack, machine.Date, MachineFacts.Simulated), machine.Now).Level
-            : null;
+    public HealthLevel? HealthOn(NodeId node)
+    {
+        if (world.Nodes[node.Index] is not { HasManager: true, Stack: { } stack } machine) return null;
+        if (!stack.Of<IManager>().IsCoordinator) return null;
+        var hostFacts = new HostFacts(stack, machine.Date, MachineFacts.Simulated);
+        return StatusBuilder.EvaluateHealth(hostFacts, machine.Now).Level;
+    }
 
     public TimingOptions GetTiming(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
 
