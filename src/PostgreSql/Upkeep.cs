@@ -22,7 +22,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// <summary>The state of the server at the last call of <see cref="RunIfDue"/>.</summary>
     private ServerState _lastServerState;
 
-    /// <summary>The last measurement of the disks. Unlike <see cref="Room"/>, it says at once if one is full.</summary>
+    /// <summary>The last measurement of the disks, as it was. <see cref="Room"/> delays a primary's "full".</summary>
     private DiskRoom _lastRoom;
 
     /// <summary>The digest of the primary's settings as of the last round, to compare this copy's with.</summary>
@@ -34,6 +34,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// <summary>The facts about the server; null until a session has read them.</summary>
     public ServerFacts? Facts { get; private set; }
 
+    /// <summary>How much disk space is left, as reported to the cluster.</summary>
     public DiskRoom Room { get; private set; }
 
     /// <inheritdoc cref="CopyDetails.OwnsArchive"/>
@@ -132,8 +133,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         slots.EnsureSlotsFor(context.NodesWhere(_ => true));
         if (local.IsStreaming) slots.AdvanceOnStandby(WalText.ParseLsn(cluster.KeepWalFrom));
 
-        // While another copy is repaired from it, a primary may have to raise the rights of the replication role, and
-        // to hide lost+found from the base backup.
+        // While another copy is being rewound or copied from this primary, the primary may have to make the replication
+        // role a superuser, and to hide lost+found from the base backup.
         var members = context.NodesWhere(name => cluster.Membership.Members.Any(each => each.Name == name));
         var access = new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
         if (isPrimary) login?.EnsureRole(query, access.NeedsSuperuser(query));

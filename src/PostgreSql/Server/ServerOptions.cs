@@ -101,6 +101,10 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
         BackupParameter, text => text == "" || text.Contains("%d"),
         "a command with %d, such as 'tar -xf /archive/base.tar -C %d'");
 
+    /// <summary>
+    /// The <c>sslmode</c> of connections between copies; empty for the default. The two modes that verify the server
+    /// need a <see cref="RootCertificate"/>, and that in turn needs one of them.
+    /// </summary>
     public string SslMode => ReadValidated(
         SslParameter, text => RootCertificate is null ? text is "" or "require" : text is "verify-ca" or "verify-full",
         "require, or together with 'sslrootcert' verify-ca or verify-full");

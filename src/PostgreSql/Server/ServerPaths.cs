@@ -63,17 +63,20 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         var options = context.Options;
         var layouts = ListLayouts(root).Where(each => Matches(each.Version, options.Version))
             .OrderByDescending(each => each.Version).ToList();
-        if (options.Programs is { } programs) layouts.RemoveAll(each => each.Paths.Programs != programs);
+        if (options.Programs is { } configuredPrograms)
+            layouts.RemoveAll(each => each.Paths.Programs != configuredPrograms);
         var data = options.Data ?? ReadDataDirectory(options.Config)
             ?? ChooseDefaultData(layouts.ConvertAll(each => each.Paths), context.Resource);
         // If the data directory has no version file, look for one in the agent's folder.
         var version = ReadVersionFile(data) ?? ReadVersionFile(data + ".ocf");
+
+        // Prefer the programs of the layout that owns the data directory, then those of the data's version, then the
+        // newest. A search that finds no layout returns a default tuple, whose Paths is null.
         var owningLayout = layouts.Find(each => each.Paths.Data == data).Paths;
-        // A search that finds no layout returns a default tuple, whose Paths is null.
-        // Prefer the layout that owns the data directory, then one of the data's version, then the newest.
-        programs = options.Programs ?? owningLayout?.Programs
-            ?? layouts.Find(each => Matches(each.Version, version)).Paths?.Programs
-            ?? layouts.FirstOrDefault().Paths?.Programs ?? "/usr/bin";
+        var sameVersionLayout = layouts.Find(each => Matches(each.Version, version)).Paths;
+        var newestLayout = layouts.FirstOrDefault().Paths;
+        var programs = options.Programs ?? owningLayout?.Programs ?? sameVersionLayout?.Programs
+            ?? newestLayout?.Programs ?? "/usr/bin";
         var config = options.Config ?? FindOriginalConfig(data) ?? FindDefaultConfig(data, root);
         return new ServerPaths(programs, data, config);
 
@@ -82,8 +85,8 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     }
 
     /// <summary>
-    /// Records the path of a configuration file in an unusual place, before the agent's first start overwrites
-    /// <c>postmaster.opts</c>, which names it.
+    /// Records the path of the configuration file if it is in an unusual place. Only <c>postmaster.opts</c> names that
+    /// path, and the agent's first start overwrites that file.
     /// </summary>
     public void RememberConfig()
     {
@@ -100,8 +103,8 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     /// <returns>The major version of the programs.</returns>
     public int CheckPrograms(int? requiredVersion)
     {
-        if (ServerPrograms.RequiredPrograms
-            .FirstOrDefault(each => !File.Exists($"{Programs}/{each}")) is { } missingProgram)
+        var missingProgram = ServerPrograms.RequiredPrograms.FirstOrDefault(each => !File.Exists($"{Programs}/{each}"));
+        if (missingProgram is not null)
             throw new AgentException(
                 AgentError.NotInstalled, $"{Programs} lacks {missingProgram}: install it, or correct 'bindir'");
         var installedVersion = QueryProgramVersion(new ServerPrograms(this));
@@ -150,6 +153,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
         // Each folder's name ends with the version, as in /usr/lib/postgresql/16 and /usr/pgsql-16.
         var versions = versionFolders.Select(each => ServerOptions.ParseNumber(each.Split('/', '-')[^1]))
             .OfType<int>().Distinct();
+        // Each version may be in Debian's layout, or in that of the PostgreSQL project's packages for Red Hat.
         return versions.SelectMany(version => new (int Version, ServerPaths Paths)[]
             {
                 (version, new($"{root}/usr/lib/postgresql/{version}/bin", DebianData(version), Config: "")),
@@ -208,8 +212,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
             .Select(each => $"{each}/postgresql.conf");
         return debianConfigs.FirstOrDefault(each => ReadConfiguredData(each) == data, configInData);
 
-        // Release 0.4.0 of the agent did not follow includes. If only an included file names the data directory, it
-        // has started the copy with the file inside that directory, and such a copy must keep that file.
+        // Release 0.4.0 of the agent did not follow includes. If only an included file of Debian's configuration names
+        // the data directory, that release missed it and started the copy with configInData. Such a copy must keep that
+        // file, so includes are ignored for a copy that the agent has already started.
         string? ReadConfiguredData(string config) =>
             wasStartedByAgent ? ReadDataDirectoryWithoutIncludes(config) : ReadDataDirectory(config);
     }

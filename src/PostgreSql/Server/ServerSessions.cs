@@ -78,11 +78,13 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     {
         try
         {
-            return open(timeout, false);
+            const bool asWalSender = false;
+            return open(timeout, asWalSender);
         }
         catch (SqlFault fault) when (fault.IsTooManyConnections)
         {
-            return open(timeout, true);
+            const bool asWalSender = true;
+            return open(timeout, asWalSender);
         }
     }
 
@@ -152,6 +154,7 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
     /// </summary>
     private SqlSession PingAndConnect()
     {
+        // Work with a copy, because Dispose may reset the field on another thread.
         var silentSince = _silentSince ??= Stopwatch.GetTimestamp();
         try
         {

@@ -16,8 +16,8 @@ namespace Ocf.PostgreSql;
 /// </param>
 /// <param name="Upstream">The connection string for the copy to stream from; empty for none.</param>
 /// <param name="Rule">
-/// The synchronous replication rule. A standby's rule names no real standby, so after a manual promotion no commit is
-/// acknowledged.
+/// The synchronous replication rule, which says which standbys a commit waits for. On a standby it names no real
+/// standby, so that no commit is acknowledged if somebody promotes the server by hand.
 /// </param>
 /// <param name="MayRecycle">False turns <c>wal_recycle</c> off; see <see cref="ArchiveQueue.IsEmpty"/>.</param>
 internal sealed partial record ServerSettings(
@@ -65,9 +65,9 @@ internal sealed partial record ServerSettings(
     public string CommonSettings { get; init; } = "";
 
     /// <summary>
-    /// The nodes that could become the next primary; null unless the database has failover slots. The consumers of
-    /// those slots get no WAL before the standbys on these nodes have it. Otherwise they would skip the changes that a
-    /// new primary writes at the same WAL positions.
+    /// The nodes that could become the next primary; null unless the database has logical replication slots that
+    /// survive a failover. The consumers of those slots get no WAL before the standbys on these nodes have it.
+    /// Otherwise a consumer could be ahead of the new primary, and would skip what that writes at the same positions.
     /// </summary>
     public NodeSet? Successors { get; init; }
 
@@ -98,7 +98,7 @@ internal sealed partial record ServerSettings(
     /// <summary>The <c>application_name</c> of a standby.</summary>
     public static string GetApplicationName(CopyName copy) => $"ocf_{copy.Node.Index}_{copy.Id:x16}";
 
-    /// <summary>The inverse of <c>NameOf</c>. Returns null for any other name.</summary>
+    /// <summary>The inverse of <see cref="GetApplicationName"/>. Returns null for any other name.</summary>
     public static CopyName? ParseApplicationName(string name)
     {
         if (name.Split('_') is not ["ocf", var node, var id]) return null;
@@ -113,6 +113,7 @@ internal sealed partial record ServerSettings(
     {
         var owned = ListOwnedSettings(paths, stamp);
         CommentOutOverrides(paths, owned.Select(each => each.Name));
+        // Failover slots exist from PostgreSQL 17 on.
         var failoverSlotLines = Successors is { } nodes && ServerPaths.ReadVersionFile(paths.Data) >= 17
             ? "sync_replication_slots = on\nhot_standby_feedback = on\n"
                 + $"synchronized_standby_slots = '{string.Join(',', nodes.Select(GetSlotName))}'"
@@ -166,6 +167,7 @@ internal sealed partial record ServerSettings(
     /// <summary>Quotes a value for a configuration file or a connection string.</summary>
     public static string Quote(string value) => $"'{value.Replace(@"\", @"\\").Replace("'", @"\'")}'";
 
+    /// <summary>Captures the name of the setting at the start of each line.</summary>
     [GeneratedRegex(@"^[ \t]*([\w.]+)", RegexOptions.Multiline)]
     private static partial Regex SettingName();
 }

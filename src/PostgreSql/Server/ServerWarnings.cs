@@ -29,11 +29,13 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
         $"(select lower(setting) as value from pg_file_settings where lower(name) = '{name}' order by seqno desc "
         + "limit 1) last";
 
-    private string? CheckReadOnly() =>
-        query($"select from {BuildFileValueSubquery("default_transaction_read_only")} where value in ({OnValues})")
-            is [_]
-            ? "default_transaction_read_only is on, so as the primary it refuses writes: turn that off"
-            : null;
+    private string? CheckReadOnly()
+    {
+        var rows =
+            query($"select from {BuildFileValueSubquery("default_transaction_read_only")} where value in ({OnValues})");
+        if (rows is not [_]) return null;
+        return "default_transaction_read_only is on, so as the primary it refuses writes: turn that off";
+    }
 
     /// <summary>
     /// Warns of a <c>synchronous_commit</c> that can lose commits. The settings of databases and roles are the same on
@@ -42,6 +44,7 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     private string? CheckSynchronousCommit()
     {
         if (context.Settings.Mode == ReplicationMode.Async) return null;
+        // A row has the unsafe value and its scope, which is empty for a value from the configuration files.
         var rows =
             query(
                 $"select value, '' from {BuildFileValueSubquery("synchronous_commit")} where value not in "
@@ -93,6 +96,7 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     private string? CheckIdleSlots()
     {
         if (isPrimary) return null;
+        // The slots named ocf_N are the agent's own, and a synced slot mirrors one on the primary.
         var rows = query("""
             select slot_name from pg_get_replication_slots() slot
             where not active and slot_name !~ '^ocf_[0-9]+$' and wal_status = 'extended'
@@ -109,9 +113,11 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     {
         var needed = 2 * (context.Nodes.Length - 1);
         var row = query("select current_setting('max_wal_senders'), current_setting('wal_sender_timeout')")[0];
-        if (ServerOptions.ParseNumber(row[0]) < needed)
-            return $"max_wal_senders is {row[0]}, too few for the other copies: raise it to {needed}, and restart";
-        var isTimeoutDisabled = row[1] == "0";
+        var maxSenders = row[0];
+        var senderTimeout = row[1];
+        if (ServerOptions.ParseNumber(maxSenders) < needed)
+            return $"max_wal_senders is {maxSenders}, too few for the other copies: raise it to {needed}, and restart";
+        var isTimeoutDisabled = senderTimeout == "0";
         return isTimeoutDisabled && context.Settings.Mode == ReplicationMode.Sync && needed > 0
             ? "wal_sender_timeout is 0, so a standby that hangs can hold up all commits: give it a limit"
             : null;

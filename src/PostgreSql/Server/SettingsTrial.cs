@@ -93,8 +93,9 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     }
 
     /// <summary>
-    /// Runs the trial server. It must use nothing of the real server, which may have taken the memory and the huge
-    /// pages. Only the agent can log in, since the rules under test are not loaded.
+    /// Runs the trial server until it ends, and collects its output. The arguments keep it from competing with the real
+    /// server for the port, the memory, the huge pages, the archive or the log. Only the agent can log in, since the
+    /// rules under test are not loaded.
     /// </summary>
     private void RunServer(ServerPaths trialPaths, string config, TrialSetup setup, List<string> serverLog) =>
         new ServerPrograms(paths, cancellation).Run(
@@ -162,6 +163,7 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     /// </summary>
     private static string? CheckArchiveLibrary(SqlSession session)
     {
+        // The result is the library's name as a quoted literal, or empty if none is set.
         var rows = session.Query("select quote_literal(nullif(current_setting('archive_library'), ''))");
         if (rows is not [[var library]] || library == "") return null;
         try

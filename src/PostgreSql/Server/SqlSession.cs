@@ -8,6 +8,7 @@ namespace Ocf.PostgreSql;
 /// <param name="state">Its SQLSTATE.</param>
 internal sealed class SqlFault(string state, string message) : IOException(message)
 {
+    /// <summary>Whether this is the error <c>too_many_connections</c>.</summary>
     public bool IsTooManyConnections => state == "53300";
 }
 
@@ -87,6 +88,7 @@ internal sealed class SqlSession : IDisposable
     public List<string[]> Query(string statements)
     {
         IsReady = false;
+        // Q is the Query message.
         Send("Q", statements + "\0");
         return ReadRows();
     }
@@ -116,6 +118,7 @@ internal sealed class SqlSession : IDisposable
     /// </summary>
     private void Send(string kind, string body)
     {
+        // The four zero bytes are a placeholder for the length.
         var message = Encoding.UTF8.GetBytes($"{kind}\0\0\0\0{body}");
         BinaryPrimitives.WriteInt32BigEndian(message.AsSpan(kind.Length), message.Length - kind.Length);
         _socket.Send(message, SocketFlags.None, out _);
@@ -133,11 +136,12 @@ internal sealed class SqlSession : IDisposable
         {
             var bodyLength = BinaryPrimitives.ReadInt32BigEndian(header.AsSpan(1)) - LengthSize;
             if (Read(bodyLength) is not { } body) break;
-            IsReady = header[0] == 'Z';
+            var messageType = (char)header[0];
+            IsReady = messageType == 'Z';
             if (IsReady) return fault is null ? rows : throw fault;
-            if (header[0] == 'D') rows.Add(ParseRow(body));
-            if (header[0] == 'E') fault = ParseError(Encoding.UTF8.GetString(body).Split('\0'));
-            if (header[0] == 'R' && body is not [0, 0, 0, 0])
+            if (messageType == 'D') rows.Add(ParseRow(body));
+            if (messageType == 'E') fault = ParseError(Encoding.UTF8.GetString(body).Split('\0'));
+            if (messageType == 'R' && body is not [0, 0, 0, 0])
                 throw new IOException("the server asks the agent for a password: keep Ocf's lines in pg_hba.conf");
         }
 

@@ -24,8 +24,8 @@ namespace Ocf.PostgreSql;
 internal sealed class WalArchive(ServerPaths paths) : IDisposable
 {
     /// <summary>
-    /// A file counts as refused once it has failed at this many different values of the server's success counter, that
-    /// is, while other files were being archived.
+    /// How often a file must fail to count as refused. A failure counts only if the server's own archiver has archived
+    /// some other file since the previous one, which shows that the archive works.
     /// </summary>
     private const int RefusalThreshold = 3;
 
@@ -47,7 +47,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private readonly Stopwatch _sinceOldestChanged = new();
 
     /// <summary>
-    /// For each inherited file that keeps failing, the values of the success counter at which it has failed.
+    /// For each inherited file that keeps failing: one element for each failure that counts towards
+    /// <see cref="RefusalThreshold"/>. The element is the server's count of archived files at the time.
     /// </summary>
     private readonly Dictionary<string, HashSet<string>> _suspectedRefusals = [];
 
@@ -102,15 +103,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var isNewTimeline = _timeline != local.NewestTimeline;
         if (!isPrimary || isNewTimeline)
         {
-            // A standby, and a primary that has just been promoted, start from the published range. Only archive_mode
-            // "on" has a range: with "always", each copy archives for itself.
-            Range = archiver.Mode == "on" ? ArchivedRange.Parse(published) : null;
-            if (isPrimary && archiver.Mode == "on")
-            {
-                Range = InheritUnarchivedFiles(history, archiver.SegmentSize);
-                HandleUnmarkedSegments(history, archiver.SegmentSize);
-            }
-
+            ResetRange(published, archiver, history, isPrimary);
             _timeline = isPrimary ? local.NewestTimeline : 0;
         }
 
@@ -135,6 +128,20 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         _archiverAtPassStart = archiver;
     }
 
+    /// <summary>
+    /// Starts from the published range, on a standby or on a primary that has just been promoted. Such a primary also
+    /// queues the files that its predecessor has not archived.
+    /// </summary>
+    private void ResetRange(string published, ArchiverStatus archiver, TimelineHistory history, bool isPrimary)
+    {
+        // Only archive_mode "on" has a range. With "always", each copy archives for itself.
+        var hasSharedArchive = archiver.Mode == "on";
+        Range = hasSharedArchive ? ArchivedRange.Parse(published) : null;
+        if (!isPrimary || !hasSharedArchive) return;
+        Range = InheritUnarchivedFiles(history, archiver.SegmentSize);
+        HandleUnmarkedSegments(history, archiver.SegmentSize);
+    }
+
     /// <summary>Cancels the running archive command. The next <see cref="Advance"/> starts over.</summary>
     public void Dispose()
     {
@@ -155,7 +162,10 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         return _cancellation.Token;
     }
 
-    /// <summary>Whether a suspected file would stay below the threshold even if it failed in the next pass.</summary>
+    /// <summary>
+    /// Whether a suspected file would stay below the threshold even if it failed in the next pass, so that the server
+    /// must archive another file before the refusal can be confirmed.
+    /// </summary>
     private bool HasUnconfirmedRefusal(ArchiverStatus archiver) =>
         _suspectedRefusals.Values.Any(each => each.Union([archiver.Successes]).Count() < RefusalThreshold);
 
@@ -234,8 +244,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
 
     /// <summary>
     /// Queues, or marks as done, the segments of earlier timelines that have no archive status, such as the last one of
-    /// a broken stream. A checkpoint would hand them to the archiver. Past its last record such a file differs from the
-    /// archived one, so the archive would refuse it, which blocks all later WAL forever.
+    /// a broken stream. Otherwise a checkpoint would hand them to the server's archiver. Such a file differs from the
+    /// archived one after its last record, so the archive would refuse it, and that would block all later WAL forever.
     /// </summary>
     private void HandleUnmarkedSegments(TimelineHistory history, ulong segmentSize)
     {
@@ -282,15 +292,9 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     {
         var failed = pass.IsCompletedSuccessfully ? pass.Result : [];
         _pass = null;
-        _passFault = (pass.Exception?.InnerException, failed) switch
-        {
-            ({ } fault and not OperationCanceledException, _) => fault.Message,
-            (_, [var file, ..]) when archiver.Command == "" =>
-                $"WAL waits in {Path.GetDirectoryName(file)} without an archive_command: archive it, and delete it",
-            (_, [var file, ..]) => $"archive_command fails for {file}: fix that, or delete this file if the archive "
-                + "has an equal one",
-            _ => null,
-        };
+        var exception = pass.Exception?.InnerException;
+        if (exception is not null and not OperationCanceledException) _passFault = exception.Message;
+        else _passFault = failed is [var firstFile, ..] ? DescribeFailedFile(firstFile, archiver) : null;
         var suspected = failed.Where(_queue.IsInherited).Select(each => Path.GetFileName(each)).ToList();
         // If the server's own archiver has failed too, the archive itself is at fault, and no file is suspected.
         if (canReadArchive || _archiverAtPassStart?.Failures != archiver.Failures) suspected.Clear();
@@ -299,6 +303,14 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         foreach (var name in suspected)
             _suspectedRefusals[name] =
                 [.. _suspectedRefusals.GetValueOrDefault(name, []), _archiverAtPassStart?.Successes ?? ""];
+    }
+
+    private static string DescribeFailedFile(string file, ArchiverStatus archiver)
+    {
+        if (archiver.Command == "")
+            return $"WAL waits in {Path.GetDirectoryName(file)} without an archive_command: archive it, and delete it";
+        return $"archive_command fails for {file}: fix that, or delete this file if the archive "
+            + "has an equal one";
     }
 
     /// <summary>

@@ -10,7 +10,9 @@ namespace Ocf.PostgreSql;
 /// </remarks>
 internal sealed class WalFolder(string path)
 {
-    public int NewestTimeline => ListFileNames("????????.history").Select(ParseTimeline).DefaultIfEmpty(1).Max();
+    private const string HistoryFilePattern = "????????.history";
+
+    public int NewestTimeline => ListFileNames(HistoryFilePattern).Select(ParseTimeline).DefaultIfEmpty(1).Max();
 
     public bool HasSegments => Directory.Exists(path) && Segments.Any();
 
@@ -32,7 +34,7 @@ internal sealed class WalFolder(string path)
     public IEnumerable<TimelineHistory> ReadHistoriesThrough(WalPosition position)
     {
         var laterTimelines =
-            ListFileNames("????????.history").Select(ParseTimeline).Where(each => each > position.Timeline);
+            ListFileNames(HistoryFilePattern).Select(ParseTimeline).Where(each => each > position.Timeline);
         return laterTimelines.OrderDescending().Append(position.Timeline)
             .Select(each => ReadHistoryUpTo(new(each, ulong.MaxValue)))
             .Where(ContainsPosition);
@@ -42,9 +44,9 @@ internal sealed class WalFolder(string path)
     }
 
     /// <summary>
-    /// Writes placeholder history files, so that a promotion picks the wanted timeline. A promotion uses the first
-    /// timeline without a history file, which another node may have used without our knowledge. The placeholders must
-    /// stay, because a standby fetches every history file in between.
+    /// Writes placeholder history files, so that a promotion picks <paramref name="nextTimeline"/>. A promotion uses the
+    /// first timeline without a history file here, but another node may already have used that number. The placeholders
+    /// must stay, because a standby fetches the history file of every timeline up to the primary's.
     /// </summary>
     public void SkipTimelines(int currentTimeline, int nextTimeline)
     {
@@ -65,8 +67,8 @@ internal sealed class WalFolder(string path)
         // Delete the newest first. Timeline 1 has no history file.
         while (NewestTimeline is > 1 and var newest && newest > timeline)
         {
-            File.Delete(
-                ListFileNames("????????.history").Where(each => ParseTimeline(each) == newest).Select(GetPath).First());
+            var fileName = ListFileNames(HistoryFilePattern).First(each => ParseTimeline(each) == newest);
+            File.Delete(GetPath(fileName));
             DurableFile.SyncEntry(GetPath(HistoryName(newest)));
         }
     }
@@ -77,7 +79,7 @@ internal sealed class WalFolder(string path)
     public string[]? ListFilesBetween(ulong from, ulong to, ulong segmentSize)
     {
         var segmentsBySuffix = Segments.ToLookup(name => name[8..]);
-        var names = ListFileNames("????????.history").ToList();
+        var names = ListFileNames(HistoryFilePattern).ToList();
         for (var lsn = from - from % segmentSize; lsn < to; lsn += segmentSize)
         {
             if (!segmentsBySuffix.Contains(GetSegmentSuffix(lsn, segmentSize))) return null;

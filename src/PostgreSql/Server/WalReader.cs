@@ -31,7 +31,13 @@ internal sealed class WalReader(
     // previous record, the kind of record, the resource manager, and the CRC-32C.
     private const int TransactionOffset = 4, PreviousOffset = 8, KindOffset = 16, ManagerOffset = 17,
         ChecksumOffset = 20;
-    private const int RecordHeaderSize = 24, SwitchKind = 0x40, Alignment = 8;
+    private const int RecordHeaderSize = 24;
+
+    // The kind of the record XLOG_SWITCH, which ends a segment early.
+    private const int SwitchKind = 0x40;
+
+    // Each record begins at a multiple of this many bytes.
+    private const int Alignment = 8;
 
     /// <summary>
     /// The most bytes of a record body that are kept. A longer commit record lists millions of subtransactions or
@@ -98,10 +104,13 @@ internal sealed class WalReader(
     }
 
     /// <summary>
-    /// Syncs and closes the current segment. A process that was killed may not have flushed what was read, and the
-    /// cluster relies on the reported position being durable. Segments that a callback provides are not synced.
+    /// Syncs and closes the current segment. The sync is needed because a killed server may not have flushed the WAL
+    /// that was read here, and the cluster relies on the reported position being durable. Segments that a callback
+    /// provides are not synced.
     /// </summary>
-    public void Dispose()
+    public void Dispose() => CloseSegment();
+
+    private void CloseSegment()
     {
         using var handle = _file?.Handle;
         _file = null;
@@ -130,6 +139,7 @@ internal sealed class WalReader(
         if (isPastFork) return null;
         // No record can begin at the start of a page that continues a record of the previous page.
         if (lsn == _pageLsn && HasFlag(ContinuationFlag)) return null;
+        // If the position is at the start of a page, skip the page's header.
         lsn = Math.Max(lsn, PageDataStart);
         var start = lsn;
         var length = BitConverter.ToUInt32(_page, (int)(lsn - _pageLsn));
@@ -163,6 +173,7 @@ internal sealed class WalReader(
         var actualChecksum = ~UpdateChecksum(checksum, _header.AsSpan(0, ChecksumOffset));
         if (actualChecksum != BitConverter.ToUInt32(_header, ChecksumOffset)) return null;
         // After a segment switch record, the next record begins in the next segment.
+        // The lower four bits of the kind are flags.
         var isSegmentSwitch =
             _header[ManagerOffset] == WalRecord.XLogManager && (_header[KindOffset] & 0xf0) == SwitchKind;
         var unit = isSegmentSwitch ? _segmentSize : Alignment;
@@ -216,7 +227,7 @@ internal sealed class WalReader(
     private SafeFileHandle? OpenSegment(ulong segment)
     {
         if (_file?.Segment == segment) return _file.Value.Handle;
-        Dispose();
+        CloseSegment();
         provideSegment?.Invoke(segment);
         var segmentStart = segment * _segmentSize;
         var oldest = TimelineAt(segmentStart);

@@ -20,6 +20,12 @@ internal readonly record struct WalRecord(
     private const int Commit = 0x00, Prepare = 0x10, Abort = 0x20, CommitPrepared = 0x30, AbortPrepared = 0x40;
     private const int CreateTablespace = 0x00;
 
+    /// <summary>The bits of <c>Info</c> that hold the record's type.</summary>
+    private const int TypeMask = 0xf0;
+
+    /// <summary>The same for a transaction record, in which the highest bit is a flag instead.</summary>
+    private const int TransactionTypeMask = 0x70;
+
     /// <summary>The offset of the timestamp in the data of a PREPARE record.</summary>
     private const int PreparedAtOffset = 16;
 
@@ -35,7 +41,7 @@ internal readonly record struct WalRecord(
     /// <summary>
     /// The folder of the tablespace that this record creates; null for other records. In the data it follows the OID.
     /// </summary>
-    public string? CreatedTablespace => Manager == TablespaceManager && (Info & 0xf0) == CreateTablespace
+    public string? CreatedTablespace => Manager == TablespaceManager && (Info & TypeMask) == CreateTablespace
         ? Encoding.UTF8.GetString(Data[sizeof(uint)..]).Split('\0')[0]
         : null;
 
@@ -56,12 +62,13 @@ internal readonly record struct WalRecord(
     public string? RestorePointName =>
         XLogOperation == RestorePoint ? Encoding.UTF8.GetString(Data[sizeof(long)..]).Split('\0')[0] : null;
 
-    private int? XLogOperation => Manager == XLogManager ? Info & 0xf0 : null;
+    private int? XLogOperation => Manager == XLogManager ? Info & TypeMask : null;
 
-    // For a transaction record, the highest bit of Info is a flag and not a part of the type.
-    private int? TransactionOperation => Manager == TransactionManager ? Info & 0x70 : null;
+    private int? TransactionOperation => Manager == TransactionManager ? Info & TransactionTypeMask : null;
 
-    /// <summary>The main data. These records refer to no block, so it follows a few short headers.</summary>
+    /// <summary>
+    /// The record's main data. The records decoded here refer to no data block, so only a few short headers precede it.
+    /// </summary>
     private ReadOnlySpan<byte> Data
     {
         get

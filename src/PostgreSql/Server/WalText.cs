@@ -20,8 +20,9 @@ internal static class WalText
         List<WalPosition> ends = [];
         foreach (var fork in text.Split('\n').Select(ParseFork).OfType<WalPosition>())
         {
-            // A recovery that stops on an ancestor of its target timeline still lists all timelines up to the target.
-            // The positions then go backwards, and the history has really left that ancestor.
+            // Normally the positions grow from line to line. But a restore may stop on an ancestor of its target
+            // timeline, and PostgreSQL then still lists all timelines up to the target. If timeline 1 ends at 50, and
+            // a later line has the position 30, the history really left timeline 1 at 30, so drop the lines in between.
             var ancestorIndex = ends.FindIndex(each => each.Lsn > fork.Lsn);
             if (ancestorIndex < 0) ends.Add(fork);
             else ends = [.. ends[..ancestorIndex], ends[ancestorIndex] with { Lsn = fork.Lsn }];
@@ -68,9 +69,11 @@ internal static class WalText
     public static ulong ParseHex(string digits) =>
         ulong.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    private static WalPosition? ParseFork(string line) =>
-        line.Split('\t') is [var timelineText, var lsn, ..]
-            && ServerOptions.ParseNumber(timelineText) is > 0 and { } timeline
-            ? new WalPosition(timeline, ParseLsn(lsn))
-            : null;
+    /// <summary>Parses one line of a history file; returns null for a comment or any other text.</summary>
+    private static WalPosition? ParseFork(string line)
+    {
+        if (line.Split('\t') is not [var timelineText, var lsn, ..]) return null;
+        if (ServerOptions.ParseNumber(timelineText) is not { } timeline || timeline <= 0) return null;
+        return new WalPosition(timeline, ParseLsn(lsn));
+    }
 }

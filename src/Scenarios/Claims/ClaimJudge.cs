@@ -9,7 +9,7 @@ public sealed class ClaimJudge
     private readonly ClaimTracker[] _trackers;
     private readonly HashSet<int> _stepsThatRan = [];
 
-    // By the index of each step that has decided on a fault: whether one of its faults has hit a node.
+    // By the index of each fault step that has chosen its targets: whether any of its faults has hit a node.
     private readonly Dictionary<int, bool> _hasHitNodeByStep = [];
 
     /// <summary>The concrete faults that each step has injected.</summary>
@@ -138,7 +138,8 @@ public sealed class ClaimJudge
     private IEnumerable<Remark> ListStepRemarks(IFacts facts)
     {
         // A swarm generates its steps, and many of them wait for a condition that only some runs reach.
-        if (Scenario.FeatureIndexes.Count > 0) yield break;
+        var isGeneratedBySwarm = Scenario.FeatureIndexes.Count > 0;
+        if (isGeneratedBySwarm) yield break;
         foreach (var step in Scenario.Steps)
         {
             if (DescribeMissingEffect(step.Index, facts) is not { } problem) continue;
@@ -153,7 +154,9 @@ public sealed class ClaimJudge
     private string? DescribeMissingEffect(int step, IFacts facts)
     {
         if (!_stepsThatRan.Contains(step)) return "never ran";
-        if (!_hasHitNodeByStep.GetValueOrDefault(step, true)) return "hit no node";
+        var hasHitNoNode = _hasHitNodeByStep.TryGetValue(step, out var hasHitNode) && !hasHitNode;
+        if (hasHitNoNode) return "hit no node";
+        // Some faults take effect only later, when a certain action of a resource runs on the node.
         var faults = _faultsByStep.GetValueOrDefault(step, []);
         var hasTakenEffect = faults is [] || faults.Any(each => each.HasTakenEffect(facts));
         return hasTakenEffect ? null : "had no effect, because that action did not run there afterwards";

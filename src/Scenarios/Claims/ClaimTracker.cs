@@ -43,7 +43,11 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
         TimeText.Write(new TimeSpan(span.Ticks / TimeSpan.TicksPerMillisecond * TimeSpan.TicksPerMillisecond));
 
     /// <summary>Returns the name of the event from which the claim's time is measured.</summary>
-    protected string DescribeStart() => claim.After < 0 ? "the start" : DescribeStep(claim.After);
+    protected string DescribeStart()
+    {
+        // After is the index of a step, or negative if the claim counts from the start of the run.
+        return claim.After < 0 ? "the start" : DescribeStep(claim.After);
+    }
 
     protected string DescribeStep(int step)
     {

@@ -6,6 +6,7 @@ namespace Ocf.Scenarios;
 /// open ones, so only the oldest open one is remembered.
 /// </summary>
 /// <remarks>
+/// <c>Claim.That</c> is the condition. Its "values" are a text that shows the facts on which it depends, for messages.
 /// A world is the environment in which the scenario runs, such as the simulator or the lab. A world that cannot observe
 /// a fact evaluates the condition to null, and a deadline that is missed for that reason leaves the claim undecided.
 /// </remarks>
@@ -27,9 +28,10 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     private string _lastValues = "nothing was observed";
     private ulong? _lastDigest;
 
-    // Whether the condition could not be evaluated in the last observation. If that was so at a deadline,
-    // _unknownValues has the condition's values then; otherwise it is empty.
+    // Whether the condition could not be evaluated in the last observation.
     private bool _isUnknown;
+
+    // The condition's values at a deadline at which it could not be evaluated; empty if there was no such deadline.
     private string _unknownValues = "";
 
     // Whether the condition was not true in some observation since _openSince.
@@ -53,7 +55,9 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         get
         {
             if (Failure is not null || _openSince is not { } openedAt) return null;
-            return _trueSince is { } trueSince ? Later(trueSince, openedAt) + Claim.Hold : openedAt + Claim.Within;
+            if (_trueSince is not { } trueSince) return openedAt + Claim.Within;
+            var holdStart = Later(trueSince, openedAt);
+            return holdStart + Claim.Hold;
         }
     }
 
@@ -92,20 +96,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         _isUnknown = isTrue is null;
         if (isTrue != true)
         {
-            if (_trueSince is { } holdStart && holdStart < now)
-                _interruptedHold = (now, now - holdStart, Claim.That.Explain(facts));
-            _trueSince = null;
-            _wasEverUntrue = true;
-            if (now >= deadline)
-            {
-                HandleMissedDeadline(deadline, Claim.That.Explain(facts));
-                return;
-            }
-
-            var digest = Claim.That.HashExplanation(facts);
-            if (digest == _lastDigest) return;
-            _lastValues = Claim.That.Explain(facts);
-            _lastDigest = digest;
+            RecordUntrue(now, deadline, facts);
             return;
         }
 
@@ -139,6 +130,25 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
             _trueSince is null
                 ? $"the run ended {FormatTime(deadline - now)} before its deadline; {_lastValues}"
                 : $"the run ended before it had been true for {TimeText.Write(Claim.Hold)}");
+    }
+
+    /// <summary>Handles an observation in which the condition is false or unknown.</summary>
+    private void RecordUntrue(TimeSpan now, TimeSpan deadline, IFacts facts)
+    {
+        if (_trueSince is { } holdStart && holdStart < now)
+            _interruptedHold = (now, now - holdStart, Claim.That.Explain(facts));
+        _trueSince = null;
+        _wasEverUntrue = true;
+        if (now >= deadline)
+        {
+            HandleMissedDeadline(deadline, Claim.That.Explain(facts));
+            return;
+        }
+
+        var digest = Claim.That.HashExplanation(facts);
+        if (digest == _lastDigest) return;
+        _lastValues = Claim.That.Explain(facts);
+        _lastDigest = digest;
     }
 
     /// <summary>

@@ -11,7 +11,10 @@ namespace Ocf.Scenarios;
 public sealed record LimitResult(
     Limit Limit, LimitBound Bound, Verdict Verdict, long? Actual, ulong? WorstSeed, string Explanation);
 
-/// <summary>Judges the limits of a scenario over all its runs.</summary>
+/// <summary>
+/// Judges the limits of a scenario over all its runs. A limit names a metric, such as the failover time, and has one or
+/// more bounds. A bound compares a statistic of the metric's values, such as the maximum, with a number.
+/// </summary>
 public sealed class LimitJudge(Scenario scenario)
 {
     private readonly Dictionary<string, Measured> _metrics = scenario.Expect.Limits
@@ -45,6 +48,7 @@ public sealed class LimitJudge(Scenario scenario)
                 return sorted[^1];
             case Statistic.Min:
                 return sorted[0];
+            // An outage that never ended has the greatest possible value, and makes the mean unbounded too.
             case Statistic.Mean when sorted[^1] == OpenOutage.Duration:
                 return OpenOutage.Duration;
             case Statistic.Mean:

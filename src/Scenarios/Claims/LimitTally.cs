@@ -1,8 +1,9 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Decides one bound as <see cref="LimitJudge"/> does, but from counts instead of stored values, so that the results of
-/// a search's shards can be merged exactly. A percentile is below the bound if enough of the values are.
+/// Decides one bound of a scenario's limit, such as "the 99th percentile of a metric is below 5 s". It agrees with
+/// <see cref="LimitJudge"/>, but keeps counts instead of all values, so that tallies from parallel parts of a search can
+/// be merged exactly. Counts suffice, because a percentile is below the bound if enough of the values are.
 /// </summary>
 /// <param name="Below">The number of values below the bound's value.</param>
 /// <param name="Above">The number of values above the bound's value.</param>
@@ -16,6 +17,7 @@ public sealed record LimitTally(
     /// <summary>Negative, zero or positive, as the statistic is below, at or above the bound's value.</summary>
     private int ComparisonWithBound => Bound.Statistic switch
     {
+        // An outage that never ended is recorded as the greatest possible value, so the mean exceeds every bound.
         Statistic.Mean when Sum >= OpenOutage.Duration => 1,
         Statistic.Mean => decimal.Truncate(Sum / Count).CompareTo(Bound.Value),
         Statistic.Min => CompareRankWithBound(1),
@@ -38,9 +40,9 @@ public sealed record LimitTally(
     public LimitTally Plus(LimitTally other)
     {
         if (Count == 0 || other.Count == 0) return Count == 0 ? other : this;
-        var isThisWorse = Worst == other.Worst
-            ? WorstSeed < other.WorstSeed
-            : (Worst > other.Worst) == LimitJudge.IsUpperBound(Bound);
+        // Against an upper bound the greater value is worse, and against a lower bound the smaller one.
+        var isFurtherOut = LimitJudge.IsUpperBound(Bound) ? Worst > other.Worst : Worst < other.Worst;
+        var isThisWorse = Worst == other.Worst ? WorstSeed < other.WorstSeed : isFurtherOut;
         return (isThisWorse ? this : other) with
         {
             Count = Count + other.Count,

@@ -1,13 +1,14 @@
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Follows a <c>recovers</c> claim: the condition must be true at the deadline, and from then on until the claim's
-/// window or the run ends. What happens before the deadline does not count, so the claim cannot be fulfilled before its
-/// fault has taken effect. Each run of the <c>after</c> step sets a new deadline.
+/// Evaluates a <c>recovers</c> claim. Its condition (<c>Claim.That</c>) must be true at the deadline, and stay true
+/// until the run ends, or until the claim's <c>until</c> time or step closes its window. What happens before the
+/// deadline does not count, so the claim cannot be fulfilled before its fault has taken effect. Each run of the
+/// <c>after</c> step sets a new deadline.
 /// </summary>
 internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTracker(scenario, claim)
 {
-    // Null until the claim's step has run. A negative step index means that the claim refers to a time, not to a step.
+    // Null until the claim's step has run. If After is negative, the claim counts from the start of the run instead.
     private TimeSpan? _deadline = claim.After < 0 ? claim.Within : null;
 
     // Whether the condition has been evaluated at or after the current deadline.
@@ -28,12 +29,15 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
         get
         {
             if (Failure is not null || _isWindowClosed) return null;
+            // Return the earlier of the deadline and the closing time. A null closing time compares as false.
             if (_deadline is not { } deadline || _hasReachedDeadline) return ClosingTime;
             return ClosingTime < deadline ? ClosingTime : deadline;
         }
     }
 
-    /// <summary>When the window closes; null if it has no end, or if a step ends it.</summary>
+    /// <summary>
+    /// When the window closes; null if it has no end, or if a step ends it. A negative step index means a time.
+    /// </summary>
     private TimeSpan? ClosingTime => Claim.Window.Until is { Step: < 0 } until ? until.Time : null;
 
     public override void OnStepStarted(int step, TimeSpan now)
