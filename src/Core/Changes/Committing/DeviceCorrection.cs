@@ -3,9 +3,9 @@ using Ocf.Configuration;
 namespace Ocf.Changes;
 
 /// <summary>
-/// Extracts corrected fence device settings from a file that one node of a pair cannot commit yet (paper 4.4.3). That
-/// node commits nothing until its peer is fenced, so otherwise a wrong password for the fence device could never be
-/// corrected.
+/// Extracts corrected fence device settings from a file that a node of a two-node cluster cannot commit yet (paper
+/// 4.4.3). That node commits nothing until its lost peer is fenced, so otherwise a wrong password for the fence device
+/// could never be corrected.
 /// </summary>
 /// <remarks>
 /// Only the settings for reaching a device change. Everything that the peer relies on stays: targets, levels, delays
@@ -36,6 +36,7 @@ internal static class DeviceCorrection
     {
         var next = file.Fencing.FirstOrDefault(each => each.Id == current.Id);
         if (next is null || next.IsWatchdog || current.IsWatchdog) return current;
+        // Cuts is the device's fencing scope: whether it cuts a node's power, network or storage.
         var isSameKind =
             (current.Cuts, current.IsHeuristic, current.IsKdump) == (next.Cuts, next.IsHeuristic, next.IsKdump);
         // Parameters meant for other targets could power off the wrong machine and report the peer as fenced.

@@ -4,9 +4,14 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Checks each message about the log before its handler runs. What gets into a log is applied by every member, and
-/// again after each restart, so the leader checks each command, and each follower checks it again.
+/// Checks each message about the replicated log before its handler runs. A bad command in the log would be applied by
+/// every member, and again after each restart. So the leader checks each command, and each follower checks it again.
 /// </summary>
+/// <remarks>
+/// A message is invalid if its sender is certainly at fault, and inconsistent if it only contradicts this node's state.
+/// An entry's term is the packed id of a view. Its caller is the request that it came from, whose <c>Life</c> is the
+/// incarnation of the requesting node.
+/// </remarks>
 internal sealed class LogMessageValidator(
     NodeId self, LogMember member, ReplicatedLog log, StateMachine machine, PendingRequests requests)
 {
@@ -55,6 +60,7 @@ internal sealed class LogMessageValidator(
     private bool IsWellFormed(LogEntry entry, View view)
     {
         if (!CommandValidator.IsValid(entry.Command, entry.Caller is not null, machine)) return false;
+        // Only a request from this view can be checked further. The leader's own entries have no caller.
         if (entry.At.Term != view.Id.Packed || entry.Caller is not { } caller) return true;
 
         // A request of this view must come from the incarnation of its node that is in the view.
@@ -91,7 +97,7 @@ internal sealed class LogMessageValidator(
     /// <summary>Whether the sender is the known leader, or no leader is known yet.</summary>
     private bool CanBeLeader(NodeId from) => member.Leader is null || from == member.Leader;
 
-    /// <summary>Returns false if the entry claims a request of this incarnation that this node has not sent.</summary>
+    /// <summary>Returns false if the caller is this node's own incarnation, which never sent that request.</summary>
     private bool IsPlausibleCaller(ProgramCall? caller)
     {
         if (caller is not { } call) return true;

@@ -6,11 +6,11 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// In a pair, re-verifies a stored record that the peer is off (paper 4.4.3). While this node was down the peer may
-/// have taken over, and no third node would know. So the record is not trusted after a reboot
-/// (a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing), until all devices of one fencing level report the peer
-/// off again. Until then the record is "in doubt". It is "refuted" if the peer is known to have been on, or may have
-/// started alone; the devices are then not asked any more.
+/// In a pair (a two-node cluster), re-verifies a stored record that the peer is off (paper 4.4.3). While this node was
+/// down the peer may have taken over, and no third node would know. So the record is not trusted after a reboot
+/// (scenario <c>a-rebooted-node-of-a-pair-does-not-trust-an-old-fencing</c>). It stays "in doubt" until all devices of
+/// one fencing level, a set of devices that fence the peer together, report the peer off again. The record is
+/// "refuted" if the peer is known to have been on, or may have started alone. The devices are then not asked any more.
 /// </summary>
 /// <remarks>
 /// An agent that rejects its arguments may exit with 2, which also means "off". So a bare exit code (one with no other
@@ -124,12 +124,13 @@ internal sealed class PeerOffVerifier(FencingState state)
         effects.Ask(call);
     }
 
-    /// <summary>
-    /// Whether the record was stored during this boot of the machine. A record from an earlier protocol level has an
-    /// empty boot id. It is trusted only if an earlier incarnation has left boot notes, which shows that just the
-    /// daemon restarted. Without notes this is the first incarnation of the boot, and the method deletes such a record,
-    /// so that the next incarnation does not trust it.
-    /// </summary>
+    /// <summary>Whether the record was stored during this boot of the machine. May also delete the record.</summary>
+    /// <remarks>
+    /// A record from an earlier protocol level has an empty boot id. Such a record is trusted only if there are boot
+    /// notes, which an earlier incarnation of this boot has left and which show that just the daemon restarted.
+    /// Without notes, this is the first incarnation of the boot. The record is then deleted, because the next
+    /// incarnation would find notes and trust it.
+    /// </remarks>
     private static bool WasStoredInThisBoot(OffRecord stored, Started started, Effects effects)
     {
         if (stored.Boot == started.Boot || (stored.Boot == "" && started.BootNotes.Count > 0)) return true;
