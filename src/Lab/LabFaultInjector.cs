@@ -16,7 +16,7 @@ internal sealed class LabFaultInjector(LabCluster lab) : IFaultInjector
 
     public IRecoveryCommands Recovery => lab.Recovery;
 
-    public void CancelProcedure(NodeId at) => throw Unsupported(Act.RemoveNode);
+    public void CancelProcedure(NodeId node) => throw Unsupported(Act.RemoveNode);
 
     public void RunProcedure(Changes.ProcedureKind procedure, NodeId node) =>
         throw Unsupported(procedure == Changes.ProcedureKind.RotateKey ? Act.RotateKey : Act.RemoveNode);

@@ -55,8 +55,8 @@ internal sealed class AttributeReader
     }
 
     /// <summary>Returns the <c>nvpair</c> elements of a block that have a value, in order.</summary>
-    public static List<CibElement> PairsOf(CibElement set) =>
-        [.. set.Content.Where(each => each.Name == "nvpair" && ReadPair(each).Value is not null)];
+    public static List<CibElement> GetPairsWithValue(CibElement block) =>
+        [.. block.UnmarkedChildren.Where(each => each.Name == "nvpair" && ReadPair(each).Value is not null)];
 
     /// <summary>
     /// Returns the name and value of an <c>nvpair</c>. One that refers to another pair may give that pair's value its
@@ -74,7 +74,7 @@ internal sealed class AttributeReader
         element.Id,
         ReadScore(element),
         element.Child("rule") is { } rule ? ReadRule(rule) : null,
-        [.. PairsOf(element).Select(ReadPair).Select(pair => KeyValuePair.Create(pair.Name, pair.Value ?? ""))]));
+        [.. GetPairsWithValue(element).Select(ReadPair).Select(pair => KeyValuePair.Create(pair.Name, pair.Value ?? ""))]));
 
     private Condition ReadCondition(CibElement element) => element.IgnoreAttributes("id").Name switch
     {
@@ -116,11 +116,11 @@ internal sealed class AttributeReader
     /// </summary>
     private static (int, int)? ParseRange(string text)
     {
-        var ends = text.Split('-');
-        if (text == "" || ends.Length > 2) return null;
-        var lowerBound = ends[0] == "" ? 0 : CibValue.ParseCount(ends[0]);
+        var bounds = text.Split('-');
+        if (text == "" || bounds.Length > 2) return null;
+        var lowerBound = bounds[0] == "" ? 0 : CibValue.ParseCount(bounds[0]);
         if (lowerBound is not { } min) return null;
-        var upperBound = ends[^1] == "" ? int.MaxValue : CibValue.ParseCount(ends[^1]);
+        var upperBound = bounds[^1] == "" ? int.MaxValue : CibValue.ParseCount(bounds[^1]);
         if (upperBound is not { } max) return null;
         return (min, max);
     }

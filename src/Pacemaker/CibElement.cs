@@ -8,7 +8,7 @@ namespace Ocf.Pacemaker;
 /// An XML element of a CIB (Pacemaker's configuration and status) that tracks which of its attributes and children have
 /// been read. Whatever no reader has read is reported as unsupported, so nothing is dropped silently.
 /// </summary>
-internal sealed class CibElement(string kind, int line, CibElement? parent, CibAttribute[] attributes)
+internal sealed class CibElement(string elementName, int line, CibElement? parent, CibAttribute[] attributes)
 {
     // Null until the first child is added.
     private List<CibElement>? _children;
@@ -20,7 +20,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     // The element that the id-ref attribute refers to. Null if there is no such attribute, or it is not resolved.
     private CibElement? _referenceTarget;
 
-    public string Name => kind;
+    public string Name => elementName;
 
     public int Line => line;
 
@@ -34,9 +34,9 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
     public CibElement Target => _referenceTarget ?? this;
 
     /// <summary>The child elements. This property does not mark them as read.</summary>
-    public IReadOnlyList<CibElement> Content => (IReadOnlyList<CibElement>?)_children ?? [];
+    public IReadOnlyList<CibElement> UnmarkedChildren => (IReadOnlyList<CibElement>?)_children ?? [];
 
-    public IEnumerable<CibElement> Subtree => Content.SelectMany(child => child.Subtree).Prepend(this);
+    public IEnumerable<CibElement> Subtree => UnmarkedChildren.SelectMany(child => child.Subtree).Prepend(this);
 
     /// <summary>The attributes whose value was not used: those never looked at, ignored, or found invalid.</summary>
     public IEnumerable<CibAttribute> UnreadAttributes => attributes.Where(each => each.Use != CibUse.Read);
@@ -77,8 +77,8 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
         if (_referenceTarget is not null) IgnoreAttributes("id").MarkAttribute("id-ref", CibUse.Read);
     }
 
-    /// <summary>Returns the value of an attribute, or <paramref name="otherwise"/> if it is missing.</summary>
-    public string Text(string name, string otherwise = "") => this[name] ?? otherwise;
+    /// <summary>Returns the value of an attribute, or <paramref name="defaultValue"/> if it is missing.</summary>
+    public string Text(string name, string defaultValue = "") => this[name] ?? defaultValue;
 
     /// <summary>Returns the value of an attribute as a span, which is empty if the attribute is missing.</summary>
     public ReadOnlySpan<char> AttributeSpan(string name) => this[name];
@@ -155,7 +155,7 @@ internal sealed class CibElement(string kind, int line, CibElement? parent, CibA
             if (attribute.Use == CibUse.None)
                 remarks.Add(new CibRemark(attribute.Line, $"{Name} {attribute.Name}"));
         if (_parsedHistory is { } history) remarks.AddRange(history.Remarks);
-        foreach (var child in Content)
+        foreach (var child in UnmarkedChildren)
             if (child.IsRead) child.ReportUnread(remarks);
             else remarks.Add(new CibRemark(child.Line, child.Name));
     }

@@ -113,7 +113,7 @@ internal sealed class CibParser
         {
             count++;
             CheckLimits(element, depth, count);
-            foreach (var child in element.Target.Content) CheckExpandedTree(child, depth + 1);
+            foreach (var child in element.Target.UnmarkedChildren) CheckExpandedTree(child, depth + 1);
         }
     }
 

@@ -53,13 +53,13 @@ public static class CibReader
         if (now == 0)
         {
             var hasDate = long.TryParse(executionDate, CultureInfo.InvariantCulture, out var date);
-            now = hasDate ? date : CurrentUnixSeconds();
+            now = hasDate ? date : GetCurrentUnixSeconds();
         }
 
         var configuration = root.Child("configuration");
         var attributeReader = new AttributeReader();
-        var resources = new ResourceReader(attributeReader, configuration, PacemakerVersions.IsAtLeast3(root));
-        var definitions = resources.Read();
+        var resourceReader = new ResourceReader(attributeReader, configuration, PacemakerVersions.IsAtLeast3(root));
+        var definitions = resourceReader.Read();
         var constraints = new ConstraintReader(attributeReader, configuration, definitions);
         var status = new StatusReader(attributeReader, root.Child("status"));
         var input = new SchedulerInput
@@ -81,7 +81,7 @@ public static class CibReader
             Colocations = constraints.Colocations,
             TicketConstraints = constraints.Tickets,
             // A constraint that names a template applies to all resources that use it, just as with a tag.
-            Tags = [.. constraints.Tags, .. resources.Templates],
+            Tags = [.. constraints.Tags, .. resourceReader.Templates],
             Tickets = status.Tickets,
             Status = status.Nodes,
             Digest = ParameterDigest.Compute,
@@ -104,7 +104,7 @@ public static class CibReader
                level.Text("devices").Split([',', ' '], StringSplitOptions.RemoveEmptyEntries)),
     ];
 
-    private static long CurrentUnixSeconds() => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+    private static long GetCurrentUnixSeconds() => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
 
     private static List<NodeDefinition> ReadNodes(AttributeReader attributeReader, CibElement? configuration) =>
     [

@@ -107,7 +107,7 @@ internal static class CibStructure
     /// <summary>Checks the number and the kinds of the resources that a resource contains.</summary>
     private static void CheckMembers(CibElement container)
     {
-        var members = container.Content.Where(IsResource).ToList();
+        var members = container.UnmarkedChildren.Where(IsResource).ToList();
         var label = $"the {container.Name} '{container.Id}'";
         var needsMember = container.Name is "clone" or "master" or "group";
         if (members is [] && needsMember)

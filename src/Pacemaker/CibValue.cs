@@ -41,8 +41,8 @@ internal static partial class CibValue
     {
         var trimmed = text.Trim();
         if (!DurationPattern().IsMatch(trimmed)) return null;
-        var ms = Written.Milliseconds(trimmed);
-        return ms <= TimeText.Max.TotalMilliseconds ? TimeSpan.FromMilliseconds(ms) : null;
+        var milliseconds = Written.Milliseconds(trimmed);
+        return milliseconds <= TimeText.Max.TotalMilliseconds ? TimeSpan.FromMilliseconds(milliseconds) : null;
     }
 
     /// <summary>Parses a duration that must be greater than zero.</summary>

@@ -182,10 +182,10 @@ public sealed class CibWriter
     /// Builds an entry of a resource's history. Pacemaker reads the expected exit code from the third field of the
     /// transition key.
     /// </summary>
-    private XElement BuildOperationRecord(OperationRecord each) => CreateElement(
-        "lrm_rsc_op", ("operation", each.Task), ("interval", each.IntervalMs), ("call-id", each.Call),
-        ("rc-code", each.ExitCode), ("op-status", (int)each.Status), ("transition-key", $"0:0:{each.Expected}:ocf"),
-        ("migrate_source", each.MigrateSource), ("migrate_target", each.MigrateTarget));
+    private XElement BuildOperationRecord(OperationRecord record) => CreateElement(
+        "lrm_rsc_op", ("operation", record.Task), ("interval", record.IntervalMs), ("call-id", record.Call),
+        ("rc-code", record.ExitCode), ("op-status", (int)record.Status), ("transition-key", $"0:0:{record.Expected}:ocf"),
+        ("migrate_source", record.MigrateSource), ("migrate_target", record.MigrateTarget));
 
     /// <summary>
     /// Merges attribute blocks into one element, keeping the first value of each name. Returns null if all blocks are

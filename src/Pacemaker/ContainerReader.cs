@@ -19,12 +19,12 @@ internal static class ContainerReader
         var network = bundle.Child("network")?.IgnoreAttributes("control-port", "add-host", "id");
         // 'masters' is the older name of 'promoted-max'.
         var promotedMax = ReadCount("promoted-max", ReadCount("masters", defaultValue: 0));
-        var address = network?["ip-range-start"];
+        var firstAddress = network?["ip-range-start"];
         var storageMappings = bundle.Child("storage")?.Children("storage-mapping") ?? [];
         string?[] options =
         [
-            engine?["network"] is { } name ? $"--net={name}" : null,
-            .. (network?.Children("port-mapping") ?? []).Select(port => FormatPortOption(port, address is not null)),
+            engine?["network"] is { } networkName ? $"--net={networkName}" : null,
+            .. (network?.Children("port-mapping") ?? []).Select(port => FormatPortOption(port, firstAddress is not null)),
             .. storageMappings.Select(storageMapping => "-v " + JoinNonNull(
                 ':', GetHostDirectory(storageMapping), storageMapping["target-dir"], storageMapping["options"])),
             engine?["options"],
@@ -36,13 +36,13 @@ internal static class ContainerReader
         var replicas = ReadCount("replicas", defaultValue: Math.Max(1, promotedMax));
         var replicasPerHost = ReadCount("replicas-per-host", defaultValue: 1);
         var hasPrimitive = bundle.Child("primitive") is not null;
-        return new ContainerDefinition(engineName, replicas, replicasPerHost, promotedMax, address, hasPrimitive)
+        return new ContainerDefinition(engineName, replicas, replicasPerHost, promotedMax, firstAddress, hasPrimitive)
         {
             Parameters = ToNonEmptyPairs(
                 ("image", engine?["image"]), ("allow_pull", "true"), ("run_opts", JoinNonNull(' ', options)),
                 ("run_cmd", engine?["run-command"]), ("mount_points", JoinNonNull(',', replicaDirectories))),
             Network = ToNonEmptyPairs(
-                ("ip-range-start", address), ("host-netmask", network?["host-netmask"]),
+                ("ip-range-start", firstAddress), ("host-netmask", network?["host-netmask"]),
                 ("host-interface", network?["host-interface"])),
         };
 

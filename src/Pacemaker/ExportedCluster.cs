@@ -23,8 +23,8 @@ internal static class ExportedCluster
         var firstInstances = cluster.Groups.Select(group => group.Instance).OfType<CloneInstance>()
             .Where(each => each.Number == 0);
         var result = WithSeparateInstances(cluster, input);
-        foreach (var first in firstInstances)
-            result = new ExportedInstances(cluster, first.Owner, bundles.Contains(first.Owner.Id)).FoldInto(result);
+        foreach (var firstInstance in firstInstances)
+            result = new ExportedInstances(cluster, firstInstance.Owner, bundles.Contains(firstInstance.Owner.Id)).FoldInto(result);
         return result;
     }
 
@@ -35,7 +35,7 @@ internal static class ExportedCluster
     {
         // With stonith-action=off, Pacemaker never reboots a node, whatever a device says. With 'reboot', each device
         // can still override the action.
-        var action = CreateBlock([("stonith-action", cluster.Fencing.Any(each => each.Reboots) ? "reboot" : "off")]);
+        var fencingAction = CreateBlock([("stonith-action", cluster.Fencing.Any(each => each.Reboots) ? "reboot" : "off")]);
         // Drop the resources before listing the settings. Only the properties are needed, and listing the settings of
         // thousands of resources takes long.
         var withoutResources =
@@ -48,7 +48,7 @@ internal static class ExportedCluster
             .Select(each => each.Name == "fencing-timeout" ? ("stonith-timeout", each.Value) : each);
         return input with
         {
-            Options = [action, .. input.Options, CreateBlock([("cluster-name", cluster.Name), .. options])],
+            Options = [fencingAction, .. input.Options, CreateBlock([("cluster-name", cluster.Name), .. options])],
             Nodes = [.. input.Nodes.Select(WithAttributes)],
             Resources = [.. cluster.Fencing.Select(each => ToFenceResource(each, cluster)),
                 .. input.Resources.Select(WithMeta)],
@@ -63,12 +63,12 @@ internal static class ExportedCluster
         ResourceDefinition WithMeta(ResourceDefinition resource) => resource with
         {
             Children = [.. resource.Children.Select(WithMeta)],
-            Meta = [.. resource.Meta, CreateBlock(MetaOf(resource, cluster))],
+            Meta = [.. resource.Meta, CreateBlock(GetMetaAttributes(resource, cluster))],
         };
     }
 
     /// <summary>Returns the meta attributes that state the configured options of a clone, group or resource.</summary>
-    private static IEnumerable<(string, string)> MetaOf(ResourceDefinition definition, ClusterConfiguration cluster)
+    private static IEnumerable<(string, string)> GetMetaAttributes(ResourceDefinition definition, ClusterConfiguration cluster)
     {
         if (definition.Kind == ResourceKind.Clone)
             return cluster.Groups[cluster.FindGroup(definition.Children[0].Id)].CloneOptions is { } clone

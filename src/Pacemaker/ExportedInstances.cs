@@ -52,18 +52,18 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
         var resources = input.Resources.Where(each => !IsLaterInstance(each.Id))
             .Select(each => IsInstance(each.Id) || each.Id == _cloneId ? BuildClone(each, hasOrderAfterAll) : each)
             .ToList();
-        var locations = Fold(
+        var locations = FoldConstraints(
             input.Locations,
             getResources: each => [each.Resources[0]],
             toClone: each => each with { Resources = [ToCloneId(each.Resources[0])] },
             getKey: each => $"{each.Resources[0]} {each.Node} {each.Score} {each.Role} {each.Discovery} "
                 + string.Concat(each.Rules.Select(rule => (RuleText.Write(rule), rule.Score, rule.ScoreAttribute))));
-        var tickets = Fold(
+        var tickets = FoldConstraints(
             input.TicketConstraints,
             getResources: each => [each.Resource],
             toClone: each => each with { Id = "", Resource = ToCloneId(each.Resource) },
             getKey: each => $"{each}");
-        var colocations = Fold(
+        var colocations = FoldConstraints(
             input.Colocations,
             getResources: each => [each.Dependent, each.Primary],
             toClone: each =>
@@ -74,7 +74,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
             ordersAfterAnyInstance.Contains(each)
                 ? each with { First = _cloneId, Sets = [], RequireAll = true }
                 : each);
-        var foldedOrders = Fold(
+        var foldedOrders = FoldConstraints(
             ordersAfterClone,
             getResources: each => [.. each.Firsts, each.Then],
             toClone: each => each with
@@ -117,7 +117,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     /// <param name="getResources">Returns the resources that a constraint names.</param>
     /// <param name="toClone">Rewrites a constraint to name the clone instead of an instance.</param>
     /// <param name="getKey">Returns a key that is equal for equivalent constraints.</param>
-    private List<T> Fold<T>(
+    private List<T> FoldConstraints<T>(
         IEnumerable<T> constraints, Func<T, string[]> getResources, Func<T, T> toClone, Func<T, string> getKey)
     {
         var folded = new List<T>();
@@ -171,12 +171,12 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
     private IEnumerable<ColocationConstraint> BuildAntiColocations() =>
         from later in clone is { NodeMax: 1, PromotedMax: 0 } ? _instances : []
         // Pair each instance with every earlier one.
-        from first in _instances.TakeWhile(each => each.Index < later.Index)
+        from earlier in _instances.TakeWhile(each => each.Index < later.Index)
         select new ColocationConstraint(
             Id: "",
             later.Id,
             Role.Unknown,
-            first.Id,
+            earlier.Id,
             Role.Unknown,
             Score.MinusInfinity,
             NodeAttribute: null,

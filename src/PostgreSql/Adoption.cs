@@ -22,7 +22,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     private readonly ServerPrograms _programs = new(paths);
 
     /// <summary>The major version of the installed programs. The first read throws if they are unsuitable.</summary>
-    private int? Version => field ??= paths.CheckPrograms(context.Options.Version);
+    private int? InstalledVersion => field ??= paths.CheckPrograms(context.Options.Version);
 
     /// <summary>Whether a rebuild, a restore or an upgrade of the data has begun and not finished.</summary>
     private bool HasUnfinishedData => RebuildMark.Read(paths) is not null || ReplacementMark.Read(paths) is not null;
@@ -46,12 +46,12 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     public void Check()
     {
         // Reading the version checks the installed programs.
-        _ = Version;
+        _ = InstalledVersion;
         if (context.Options.Config is not null && paths.ConfigFolder != paths.Data && !File.Exists(paths.Config))
-            throw Refusal($"{paths.Config} is missing: create it, or correct 'config'");
+            throw CreateRefusal($"{paths.Config} is missing: create it, or correct 'config'");
         // If this resource already runs in another data directory, the parameters would move it.
         var runningData = ServerProcess.FindKeepers(context.Resource).Values.FirstOrDefault(data => data != paths.Data);
-        if (runningData is not null) CheckMove(paths with { Data = runningData });
+        if (runningData is not null) CheckDataDirectoryChange(paths with { Data = runningData });
         if (HasUnfinishedData) return;
         if (paths.HasData) CheckData();
         else CheckDataFolderIsEmpty();
@@ -69,16 +69,16 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         var options = context.Options;
         if (options.RootCertificate is { } file && ServerFiles.ReadIfAccessible(file) == "")
-            throw Refusal($"'{options.User}' cannot read {file}: correct 'sslrootcert'");
+            throw CreateRefusal($"'{options.User}' cannot read {file}: correct 'sslrootcert'");
         // A stanza is the name of pgBackRest's configuration for this database.
         if (options.Stanza != "" && !File.Exists(_programs.CreateLaunch("pgbackrest").Path))
-            throw Refusal("pgBackRest is not installed: install it, or remove 'pgbackrest'");
+            throw CreateRefusal("pgBackRest is not installed: install it, or remove 'pgbackrest'");
         CheckOverriddenSettings([.. ConfigurationText.Parse(options.Settings)]);
         // Cache a successful trial, because it takes a second and runs for every change of any parameter.
         var lastTrialFile = paths.InHome("tried");
         var text = string.Join('\n', [options.Settings, .. options.HbaRules]);
         if (text == "" || ServerFiles.ReadIfAccessible(lastTrialFile) == text) return;
-        if (new SettingsTrial(paths).Run(BuildTrialSetup()) is { } fault) throw Refusal(fault);
+        if (new SettingsTrial(paths).Run(BuildTrialSetup()) is { } fault) throw CreateRefusal(fault);
         if (Directory.Exists(paths.Home)) ServerFiles.WriteIfChanged(lastTrialFile, text);
     }
 
@@ -88,9 +88,9 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     public void TakeOver()
     {
         if (new KeeperProcess(paths).HasProcesses)
-            throw Refusal($"the resource {paths.Owner} runs in {paths.Data}: set another 'pgdata' and 'port'");
+            throw CreateRefusal($"the resource {paths.Owner} runs in {paths.Data}: set another 'pgdata' and 'port'");
         ServerFiles.CreateFolders(paths, context.Options.User, UnlinkedWalFolder is { } wal ? [wal] : []);
-        ServerFiles.WriteIfChanged(paths.InHome("PG_VERSION"), $"{Version}\n");
+        ServerFiles.WriteIfChanged(paths.InHome("PG_VERSION"), $"{InstalledVersion}\n");
         // At the first takeover of existing data, note where its configuration is, and whether it was a primary.
         if (paths.Owner == "" && paths.HasData)
         {
@@ -132,33 +132,33 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         var standbys = context.Nodes.Length - 1;
         if (settings.ValueOf("max_wal_senders") is { } senders && ServerOptions.ParseNumber(senders) < standbys)
-            throw Refusal($"'settings': with max_wal_senders = {senders} a standby cannot stream: set {2 * standbys}");
+            throw CreateRefusal($"'settings': with max_wal_senders = {senders} a standby cannot stream: set {2 * standbys}");
         if (settings.ValueOf("max_replication_slots") is { } slots && ServerOptions.ParseNumber(slots) < standbys)
-            throw Refusal($"'settings': each standby needs a slot: set max_replication_slots to at least {standbys}");
+            throw CreateRefusal($"'settings': each standby needs a slot: set max_replication_slots to at least {standbys}");
         // Only an absolute path is checked.
         if (settings.ValueOf("hba_file") is ['/', ..] rules && HasUsedData && !File.Exists(rules))
-            throw Refusal($"'settings': {rules} is missing: create it, or correct hba_file");
+            throw CreateRefusal($"'settings': {rules} is missing: create it, or correct hba_file");
     }
 
     /// <summary>
     /// Refuses parameters that point to a data directory without this database, which would leave it without a primary.
     /// </summary>
     /// <param name="running">The paths at which this node's copy currently runs.</param>
-    private void CheckMove(ServerPaths running)
+    private void CheckDataDirectoryChange(ServerPaths running)
     {
         // An upgrade, or the undoing of one, has permitted the move to this version.
-        if (ServerFiles.ReadIfAccessible(running.PermitFile) == $"{Version}") return;
+        if (ServerFiles.ReadIfAccessible(running.PermitFile) == $"{InstalledVersion}") return;
         if (running.HasData)
         {
             var runningVersion = ServerPaths.ReadVersionFile(running.Data);
-            if (runningVersion != Version)
-                throw Refusal(
+            if (runningVersion != InstalledVersion)
+                throw CreateRefusal(
                     $"this database has version {runningVersion}: change that by 'ocf database upgrade' or "
                     + $"'undo-upgrade'");
         }
 
         if (!HasUnfinishedData && !HasUsedData)
-            throw Refusal($"{paths.Data} has no database that '{context.Options.User}' can read, and this one runs in "
+            throw CreateRefusal($"{paths.Data} has no database that '{context.Options.User}' can read, and this one runs in "
                 + $"{running.Data}: correct 'pgdata' or 'user', or disable the resource and move its data first");
     }
 
@@ -166,17 +166,17 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         var entry = ServerFiles.ListEntries(paths.Data).FirstOrDefault(each => !OwnedFiles.IsAllowedWhenEmpty(each));
         if (entry is not null)
-            throw Refusal(
+            throw CreateRefusal(
                 $"{paths.Data} has {Path.GetFileName(entry)}, but no database: set 'pgdata' to an empty folder");
     }
 
     private void CheckData()
     {
         var dataVersion = ServerPaths.ReadVersionFile(paths.Data);
-        if (dataVersion != Version)
-            throw Refusal($"{paths.Data} is of PostgreSQL {dataVersion}, and the programs of {Version}: set 'version'");
+        if (dataVersion != InstalledVersion)
+            throw CreateRefusal($"{paths.Data} is of PostgreSQL {dataVersion}, and the programs of {InstalledVersion}: set 'version'");
         if (File.Exists(paths.InData("recovery.signal")))
-            throw Refusal($"{paths.Data} has recovery.signal: let PostgreSQL finish that recovery first");
+            throw CreateRefusal($"{paths.Data} has recovery.signal: let PostgreSQL finish that recovery first");
         var settings = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
         if (settings.IsSaved) settings.Check();
         if (paths.Owner == "" && HasUsedData)
@@ -192,7 +192,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         if (context.Parameter("port") is not null || !File.Exists(paths.Config) || awaitsUpgrade) return;
         var port = _programs.ReadSetting("port", settings.UsableFile);
         if (port != context.Options.Port)
-            throw Refusal($"{paths.Config} has the port {port}: set the parameter 'port', which all copies then use");
+            throw CreateRefusal($"{paths.Config} has the port {port}: set the parameter 'port', which all copies then use");
     }
 
     /// <summary>
@@ -202,10 +202,10 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     private void CheckConfigurationExists()
     {
         if (!File.Exists(paths.Config))
-            throw Refusal($"{paths.Data} has a database, and no postgresql.conf is found for it: set 'config'");
+            throw CreateRefusal($"{paths.Data} has a database, and no postgresql.conf is found for it: set 'config'");
         var rules = _programs.ReadSetting("hba_file", paths.Config);
         if (!File.Exists(rules))
-            throw Refusal($"{rules} is missing: create it, or set hba_file in {paths.Config}");
+            throw CreateRefusal($"{rules} is missing: create it, or set hba_file in {paths.Config}");
     }
 
     /// <summary>
@@ -218,7 +218,7 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
             || ConfigurationText.Parse(context.Options.Settings).Any(line => line.Sets("wal_level"))
             || _programs.ReadSetting("wal_level", paths.Config) == "logical")
             return;
-        throw Refusal("only the server's command line has wal_level=logical: add it to 'settings'");
+        throw CreateRefusal("only the server's command line has wal_level=logical: add it to 'settings'");
     }
 
     /// <summary>
@@ -240,10 +240,10 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         Disks.Sync(paths.Data);
     }
 
-    private AgentException WalNotLinkedError(string folder) => Refusal(
+    private AgentException WalNotLinkedError(string folder) => CreateRefusal(
         $"{paths.Wal} does not lead to {folder}: stop this copy, move its WAL there and link it, or remove 'waldir'");
 
-    private static AgentException Refusal(string message) => new(AgentError.InvalidHere, message);
+    private static AgentException CreateRefusal(string message) => new(AgentError.InvalidHere, message);
 
     /// <summary>Matches the word <c>auto</c> at the start of a line of Debian's <c>start.conf</c>.</summary>
     [GeneratedRegex(@"^[ \t]*auto\b", RegexOptions.Multiline)]

@@ -79,11 +79,11 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     /// <param name="revision">The revision that the entry must have, or null for any.</param>
     public bool TryWrite(string key, string value, ulong? revision = null)
     {
-        if (_writes.TryGetValue(key, out var last))
+        if (_writes.TryGetValue(key, out var previousWrite))
         {
-            if (!last.Sent.IsCompleted) return false;
-            var isSameWrite = last.Value == value && last.Revision == revision;
-            if (isSameWrite && Stopwatch.GetElapsedTime(last.At) < RetryDelay) return false;
+            if (!previousWrite.Sent.IsCompleted) return false;
+            var isSameWrite = previousWrite.Value == value && previousWrite.Revision == revision;
+            if (isSameWrite && Stopwatch.GetElapsedTime(previousWrite.At) < RetryDelay) return false;
         }
 
         Task sent = revision is { } expected
@@ -94,7 +94,7 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
 
         // Nobody awaits a write, so log now if the key's previous write was refused. If there was no previous write,
         // its tuple has default values, so the task is null.
-        if (last.Sent?.Exception?.InnerException is RequestRefusedException refused)
+        if (previousWrite.Sent?.Exception?.InnerException is RequestRefusedException refused)
             ServerLog.Write($"the cluster refuses the agent's writes: {refused.Message}");
         return true;
     }
@@ -133,16 +133,16 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
     {
         try
         {
-            var none = CancellationToken.None;
-            using var connection = await cluster.WaitForNodeAsync(none);
-            var committedRevision = await cluster.State.GetRevisionAsync(none);
+            var noCancellation = CancellationToken.None;
+            using var connection = await cluster.WaitForNodeAsync(noCancellation);
+            var committedRevision = await cluster.State.GetRevisionAsync(noCancellation);
             // The answer to any request for attributes carries the cluster's generation.
-            var (listed, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: ""), none);
-            var state = DatabaseState.CreateEmpty(listed[0].Generation);
+            var (attributeAnswers, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: ""), noCancellation);
+            var state = DatabaseState.CreateEmpty(attributeAnswers[0].Generation);
             await connection.SendAsync(new ReadState(
-                DatabaseKeys.GetKeyPrefix(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0), none);
+                DatabaseKeys.GetKeyPrefix(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0), noCancellation);
             // Stop, and so start over, if the node answers with a state older than that committed revision.
-            while (await connection.ReadAsync(none) is { Answer: StateTold response }
+            while (await connection.ReadAsync(noCancellation) is { Answer: StateTold response }
                 && response.Revision >= committedRevision)
             {
                 // Start over if the whole state is replaced, because it may belong to another generation.

@@ -33,7 +33,7 @@ internal sealed class Keeper : IDisposable
     private readonly ClusterLink _cluster;
     private readonly ManagedServer _server;
     private readonly ManagedCopy _copy;
-    private readonly Upkeep _upkeep;
+    private readonly Upkeep _maintenance;
     private readonly Reachability _reachability;
     private readonly ElectionStallDetector _electionStallDetector = new();
 
@@ -47,7 +47,7 @@ internal sealed class Keeper : IDisposable
     private bool _isSettled;
 
     /// <summary>How many reload actions had arrived when this round began.</summary>
-    private int _reloads;
+    private int _reloadCount;
 
     private Keeper(CopyContext context, NodeId self, ServerPaths paths, Cluster cluster)
     {
@@ -58,7 +58,7 @@ internal sealed class Keeper : IDisposable
         _cluster = new ClusterLink(cluster, _resource, Wake);
         _server = new ManagedServer(paths, self, () => _goal.Context);
         _copy = new ManagedCopy(paths, _server, self, Wake);
-        _upkeep = new Upkeep(paths, _server, _cluster, self, Wake);
+        _maintenance = new Upkeep(paths, _server, _cluster, self, Wake);
         _reachability = new Reachability(self);
     }
 
@@ -79,13 +79,13 @@ internal sealed class Keeper : IDisposable
             using var keeper = new Keeper(context, self.Id, paths, cluster);
             keeper.Loop();
         }
-        catch (Exception fault) when (fault is ServerEnded || IsIoError(fault))
+        catch (Exception exception) when (exception is ServerEnded || IsIoError(exception))
         {
-            ServerLog.Write(fault.Message);
+            ServerLog.Write(exception.Message);
             // Report the copy as down. In maintenance mode no monitor notices the failure, and the last report would
             // show a running server.
             Task.WaitAny(ClusterLink.ReportDownAsync(cluster, DatabaseKeys.GetReportKey(context.Resource, self.Id)));
-            if (Directory.Exists(paths.Home)) File.WriteAllText(process.FailureFile, fault.Message);
+            if (Directory.Exists(paths.Home)) File.WriteAllText(process.FailureFile, exception.Message);
         }
 
         return (int)AgentError.Failed;
@@ -95,11 +95,11 @@ internal sealed class Keeper : IDisposable
     public void Dispose()
     {
         _copy.Dispose();
-        _upkeep.Dispose();
+        _maintenance.Dispose();
         _server.Dispose();
     }
 
-    private static bool IsIoError(Exception fault) => fault is IOException or UnauthorizedAccessException;
+    private static bool IsIoError(Exception exception) => exception is IOException or UnauthorizedAccessException;
 
     private void Wake() => _wakeUp.Set();
 
@@ -117,10 +117,10 @@ internal sealed class Keeper : IDisposable
                 sinceSuccessfulRound.Restart();
                 _wakeUp.WaitOne(pause);
             }
-            catch (Exception fault) when (IsIoError(fault) && sinceSuccessfulRound.Elapsed < ManagedServer.Timeout)
+            catch (Exception exception) when (IsIoError(exception) && sinceSuccessfulRound.Elapsed < ManagedServer.Timeout)
             {
                 // An administrator may have ended the session. If the server has ended, the next round finds that.
-                LogFaultIfChanged(fault.Message);
+                LogFaultIfChanged(exception.Message);
                 Thread.Sleep(MaxPollDelay);
             }
         }
@@ -138,26 +138,26 @@ internal sealed class Keeper : IDisposable
         var state = _login is null ? null : _cluster.State;
         var members = _cluster.Membership.Members;
         if (state is not null) ApplyClusterState(state);
-        var previousReloads = _reloads;
-        _reloads = _goal.Reloads;
-        if (_reloads != previousReloads) _upkeep.IsDue = true;
+        var previousReloads = _reloadCount;
+        _reloadCount = _goal.Reloads;
+        if (_reloadCount != previousReloads) _maintenance.IsDue = true;
         var (local, details) = Observe();
         var context = _goal.Context;
         // The attempt is the id of the promotion that the agent has requested, or zero if it has requested none.
         var (attempt, attemptAge) = _goal.BeginRound(local.Server, _isSettled);
-        var copyNodes = context.NodesWhere(_ => true);
-        var memberNodes = context.NodesWhere(name => members.Any(each => each.Name == name));
+        var copyNodes = context.GetNodesMatching(_ => true);
+        var memberNodes = context.GetNodesMatching(name => members.Any(each => each.Name == name));
         var input = new CopyInput(
             context.Settings, _self, copyNodes, memberNodes, state, local, details, attempt, attemptAge)
         {
-            NeverSyncNodes = context.NodesWhere(context.Settings.IsNeverSync),
+            NeverSyncNodes = context.GetNodesMatching(context.Settings.IsNeverSync),
             PromotionTimeout = _goal.PromotionTimeout,
             WallClockMicroseconds = (DateTime.UtcNow - DateTime.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
         };
         var isPublished = Publish(input);
         var step = CopyRules.Decide(_electionStallDetector.Observe(input));
         // A waiting reload action ends once the cluster has a report that was made after it.
-        if (isPublished) _goal.PublishedReloads = _reloads;
+        if (isPublished) _goal.PublishedReloads = _reloadCount;
         // The log may be on a disk that hangs. So write to it only once the cluster has the report, or cannot be reached.
         if (isPublished || state is null) LogFaultIfChanged(local.Fault);
         // A server that has nothing to replay either accepts sessions within moments, or does so only once it streams
@@ -177,7 +177,7 @@ internal sealed class Keeper : IDisposable
             return TimeSpan.Zero;
         }
 
-        return PollDelay(isUrgent: isStarting || step is CopyStep.Wait { IsUrgent: true });
+        return GetPollDelay(isUrgent: isStarting || step is CopyStep.Wait { IsUrgent: true });
     }
 
     private void SaveLoginIfChanged()
@@ -193,7 +193,7 @@ internal sealed class Keeper : IDisposable
     /// Returns a fraction of the time since the last step. The keeper thus polls quickly right after a step, when most
     /// waits end, and backs off so that a long replay is not queried constantly.
     /// </summary>
-    private TimeSpan PollDelay(bool isUrgent)
+    private TimeSpan GetPollDelay(bool isUrgent)
     {
         const int minMilliseconds = 5;
         var divisor = isUrgent ? 20 : 4;
@@ -225,7 +225,7 @@ internal sealed class Keeper : IDisposable
         var isPrimary = record.Primary?.Node == _self;
         return candidates.Where(node => isPrimary && !IsNeverSync(node));
 
-        bool IsNeverSync(NodeId node) => _goal.Context.NodesWhere(_goal.Context.Settings.IsNeverSync).Contains(node);
+        bool IsNeverSync(NodeId node) => _goal.Context.GetNodesMatching(_goal.Context.Settings.IsNeverSync).Contains(node);
     }
 
     /// <summary>Observes the local copy, runs the maintenance that is due, and adds its findings to the copy.</summary>
@@ -235,13 +235,13 @@ internal sealed class Keeper : IDisposable
         // Skip periodic maintenance while a primary's disk is stalled, because it would block this loop too.
         var isPrimaryStalled = local.Server == ServerState.Primary && details.StallDuration >= MaxPollDelay;
         if (!isPrimaryStalled)
-            _upkeep.RunIfDue(local, _goal.Context, _login);
+            _maintenance.RunIfDue(local, _goal.Context, _login);
         local = _reachability.AddTo(local, _goal.Context);
-        if (_upkeep.Facts is { } facts) _copy.MayLowerLimits = facts.LowersLimits;
-        var fault = MessageText.Fit(ServerWarnings.Join(local.Fault, _upkeep.Fault), LocalCopy.MaxFault);
+        if (_maintenance.Facts is { } facts) _copy.MayLowerLimits = facts.LowersLimits;
+        var fault = MessageText.Fit(ServerWarnings.Join(local.Fault, _maintenance.Fault), LocalCopy.MaxFault);
         return (
-            local with { Fault = fault, Facts = _upkeep.Facts, Room = _upkeep.Room, Level = ProtocolLevel.Newest },
-            details with { OwnsArchive = _upkeep.OwnsArchive });
+            local with { Fault = fault, Facts = _maintenance.Facts, Room = _maintenance.Room, Level = ProtocolLevel.Newest },
+            details with { OwnsArchive = _maintenance.OwnsArchive });
     }
 
     /// <summary>Writes this copy's report to the replicated state if it has changed.</summary>
@@ -267,12 +267,12 @@ internal sealed class Keeper : IDisposable
                 _cluster.TryWrite(DatabaseKeys.GetRecordKey(_resource), record.ToText(), input.State?.Revision ?? 0);
                 return false;
             case CopyStep.Check when input.Local.Upstream is { } node:
-                _copy.StartUpstreamCheck(ServerOn(node, input), input.Local.Position);
+                _copy.StartUpstreamCheck(GetServerOnNode(node, input), input.Local.Position);
                 return false;
             // An attached standby that waits keeps its connection string current, as the parameters may have changed.
             case CopyStep.Wait when input is { Details.IsAttached: true, Local.Upstream: { } node }
                 && input.Nodes.Contains(node):
-                _copy.Reattach(ServerOn(node, input));
+                _copy.Reattach(GetServerOnNode(node, input));
                 return false;
             case CopyStep.Wait:
             // Postpone a start while the stopped server still archives, and a job while a failed one is backing off.
@@ -299,18 +299,18 @@ internal sealed class Keeper : IDisposable
                 case CopyStep.Kill: _copy.Kill(); break;
                 case CopyStep.Renew: _copy.RenewId(); break;
                 case CopyStep.Follow(var node): _copy.Follow(node); break;
-                case CopyStep.Attach when input.Local.Upstream is { } node: _copy.Attach(Source(node)); break;
+                case CopyStep.Attach when input.Local.Upstream is { } node: _copy.Attach(GetUpstreamServer(node)); break;
                 case CopyStep.Reject reject: _copy.Reject(reject, input.Local.Position); break;
                 case CopyStep.Detach: _copy.Detach(); break;
-                case CopyStep.Rewind(var node): _copy.StartRebuild(CopyJob.Rewind, node, Source(node)); break;
+                case CopyStep.Rewind(var node): _copy.StartRebuild(CopyJob.Rewind, node, GetUpstreamServer(node)); break;
                 case CopyStep.Copy(var node, var isFromBackup):
-                    _copy.StartRebuild(CopyJob.Copy, node, Source(node), isFromBackup, record.Former?.Place);
+                    _copy.StartRebuild(CopyJob.Copy, node, GetUpstreamServer(node), isFromBackup, record.Former?.Place);
                     break;
-                case CopyStep.Fetch(var node): _copy.StartFetch(Source(node), input.Local.Position); break;
+                case CopyStep.Fetch(var node): _copy.StartFetch(GetUpstreamServer(node), input.Local.Position); break;
                 case CopyStep.Examine(var procedure):
-                    _copy.Procedures.StartCheck(Describe(procedure), input.Local.Server == ServerState.Primary);
+                    _copy.Procedures.StartCheck(CreateProcedureFacts(procedure), input.Local.Server == ServerState.Primary);
                     break;
-                case CopyStep.Replace(var procedure): _copy.StartReplacement(Describe(procedure)); break;
+                case CopyStep.Replace(var procedure): _copy.StartReplacement(CreateProcedureFacts(procedure)); break;
                 case CopyStep.Adopt or CopyStep.PutBack: _copy.EndReplacement(step is CopyStep.Adopt); break;
                 case CopyStep.Apply(var rule): _copy.Apply(rule); break;
                 case CopyStep.Decline: _goal.Decline(input.Attempt); break;
@@ -330,31 +330,31 @@ internal sealed class Keeper : IDisposable
                 default: throw new UnreachableException($"{step}");
             }
         }
-        catch (Exception fault) when (IsIoError(fault))
+        catch (Exception exception) when (IsIoError(exception))
         {
             // The state after a half-done step is unknown, so fail and let the manager stop the instance.
-            throw new ServerEnded(fault.Message);
+            throw new ServerEnded(exception.Message);
         }
 
-        UpstreamServer Source(NodeId node) => ServerOn(node, input);
+        UpstreamServer GetUpstreamServer(NodeId node) => GetServerOnNode(node, input);
 
-        ProcedureFacts Describe(DatabaseProcedure procedure) => new(
+        ProcedureFacts CreateProcedureFacts(DatabaseProcedure procedure) => new(
             record, procedure, KnownWal.ForRestore(input.State ?? DatabaseState.CreateEmpty(0), procedure, input.Nodes),
             ArchivedRange.Parse(_cluster.Archived));
     }
 
     private void OnPromoted()
     {
-        _upkeep.AdmitStandbys(_goal.Context, _login);
+        _maintenance.AdmitStandbys(_goal.Context, _login);
         _goal.OnPromoted();
     }
 
     /// <summary>Returns the server on that node, with the system identifier that it is expected to have.</summary>
-    private UpstreamServer ServerOn(NodeId node, CopyInput input)
+    private UpstreamServer GetServerOnNode(NodeId node, CopyInput input)
     {
         var copyNode = Array.Find(_goal.Context.Nodes, each => each.Id == node)
             ?? throw new IOException("the node of the primary is not among the 'nodes' of this database");
-        var connection = ReplicationLogin.ConnectionTo(copyNode, _goal.Context.Options, _paths);
+        var connection = ReplicationLogin.BuildConnectionString(copyNode, _goal.Context.Options, _paths);
         // A complete copy of the cluster's database expects its own identifier. Any other copy is about to be replaced,
         // and expects the identifier in the database record, or zero if the record is unknown.
         var isOtherDatabase = input.State?.Record.IsForeign(input.Local) ?? false;

@@ -18,7 +18,7 @@ namespace Ocf.PostgreSql;
 /// <see cref="Decline"/>. A successful attempt lasts until the next demote action. <see cref="BeginRound"/> also wakes
 /// the blocked actions, which then test what the keeper saw in that round.
 /// </remarks>
-internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
+internal sealed class KeeperGoal(CopyContext initialContext, Action wakeKeeper)
 {
     /// <summary>
     /// How long a start waits at most for a server that is replaying WAL, which may take hours. It also limits the wait
@@ -113,14 +113,14 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
     /// <summary>Reads an action's name and environment variables, and replies with the action's exit code.</summary>
     private int Serve(NetworkStream connection)
     {
-        var words = new BinaryReader(connection).ReadString().Split('\0');
+        var actionAndVariables = new BinaryReader(connection).ReadString().Split('\0');
         int code;
         lock (_gate)
         {
             // Ignore invalid parameters, so that a monitor that has them does not stop a working server.
-            var context = new CopyContext(words[1..]);
+            var context = new CopyContext(actionAndVariables[1..]);
             if (context is { Self: not null, Options.AreValid: true }) Context = context;
-            code = HandleAction(words[0], connection.Socket);
+            code = HandleAction(actionAndVariables[0], connection.Socket);
         }
 
         connection.WriteByte((byte)code);
@@ -169,8 +169,8 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
         PromotionTimeout = Context.ActionTimeout;
         if (isNewAttempt) _attempt = (ulong)Random.Shared.NextInt64(1, long.MaxValue);
         var ownAttempt = _attempt;
-        WaitUntil(() => _attempt != ownAttempt || HasWon() || HasCallerGone());
-        if (!HasWon()) Decline(ownAttempt);
+        WaitUntil(() => _attempt != ownAttempt || HasBecomePrimary() || HasCallerGone());
+        if (!HasBecomePrimary()) Decline(ownAttempt);
         // If the attempt has failed (_attempt is zero), wait until the keeper has seen that and runs no primary. There
         // is no wait if this attempt has succeeded, or if a later action has begun another.
         WaitUntil(() => _attempt != 0 || !MayBePrimary);
@@ -179,7 +179,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
         // The caller sends nothing more, so its socket becomes readable only when it is closed.
         bool HasCallerGone() => caller.Poll(0, SelectMode.SelectRead);
 
-        bool HasWon() => (_lastRound.Attempt, _lastRound.Server) == (ownAttempt, ServerState.Primary);
+        bool HasBecomePrimary() => (_lastRound.Attempt, _lastRound.Server) == (ownAttempt, ServerState.Primary);
     }
 
     /// <summary>
@@ -190,7 +190,7 @@ internal sealed class KeeperGoal(CopyContext initialContext, Action wake)
     /// <summary>Wakes the keeper, and tests the condition after each round. Releases the lock while it waits.</summary>
     private void WaitUntil(Func<bool> isReached)
     {
-        wake();
+        wakeKeeper();
         while (!isReached()) System.Threading.Monitor.Wait(_gate);
     }
 }

@@ -47,10 +47,10 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     private UpstreamCheck? _upstreamCheck;
 
     /// <summary>The job that replaces or repairs the data; null if none runs.</summary>
-    private RunningJob? _job;
+    private RunningJob? _dataJob;
 
     /// <summary>The job that fetches WAL for a standby; null if none runs.</summary>
-    private RunningJob? _fetch;
+    private RunningJob? _fetchJob;
 
     /// <summary>The node that this copy follows or is rebuilt from; null if there is none.</summary>
     private NodeId? _upstream;
@@ -103,8 +103,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>Collects the results of finished jobs, and returns the current state of the copy.</summary>
     public (LocalCopy Copy, CopyDetails Details) Observe()
     {
-        if (_job is { Work.IsCompleted: true }) EndJob();
-        if (_fetch is { Work.IsCompleted: true }) EndFetch();
+        if (_dataJob is { Work.IsCompleted: true }) EndJob();
+        if (_fetchJob is { Work.IsCompleted: true }) EndFetch();
         var (copy, details) = ObserveJobOrCopy();
         // A standby that streams has overcome all earlier failures.
         if (copy.IsStreaming)
@@ -132,10 +132,10 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         string[] faults = [isLeftPartial ? _jobFault : "", copy.Fault, _checkFault, _jobFault, streamFault];
         copy = copy with
         {
-            Upstream = _upstream, Obstacle = _job is null ? _obstacle : FollowObstacle.None,
+            Upstream = _upstream, Obstacle = _dataJob is null ? _obstacle : FollowObstacle.None,
             Fault = faults.FirstOrDefault(each => each != "", ""),
             IgnoresReload = server.IsStarted && server.IgnoresReloads,
-            Job = _fetch?.Kind ?? copy.Job, Version = _version, StartedIn = _startRound, Origin = _originNote.Origin,
+            Job = _fetchJob?.Kind ?? copy.Job, Version = _version, StartedIn = _startRound, Origin = _originNote.Origin,
         };
         details = details with
         {
@@ -198,13 +198,13 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     public void StartUpstreamCheck(UpstreamServer upstream, WalPosition end)
     {
-        EndCheck();
+        EndUpstreamCheck();
         _upstreamCheck = new UpstreamCheck(paths, upstream, end.Lsn, _data.SegmentSize, wake);
     }
 
     public void Attach(UpstreamServer upstream)
     {
-        EndCheck();
+        EndUpstreamCheck();
         _checkFault = "";
         _hasStreamed = false;
         server.Attach(upstream.StreamingConnectionFor(new(self, _onDisk.Id)));
@@ -223,11 +223,11 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>Stops following the upstream, and cancels any job, fetch or check.</summary>
     public void Detach()
     {
-        _job?.Cancellation.Cancel();
-        _fetch?.Cancellation.Cancel();
+        _dataJob?.Cancellation.Cancel();
+        _fetchJob?.Cancellation.Cancel();
         EndJob();
         EndFetch();
-        EndCheck();
+        EndUpstreamCheck();
         _hasFailedToStream |= server.IsAttached && !_hasStreamed;
         _upstream = null;
         _checkFault = "";
@@ -249,19 +249,19 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _failedFetches = 0;
         // A copy gets one try from a backup. If it needs another rebuild before it has streamed, the backup was no use.
         _hasTriedBackup |= isFromBackup;
-        _job = StartJob(kind, work =>
+        _dataJob = StartJob(kind, jobSteps =>
         {
             if (previous is not null) UpgradeJob.CarryOverMissedUpgrade(paths, server, previous);
-            var steps = new RebuildJob(paths, server, self, work);
+            var rebuild = new RebuildJob(paths, server, self, jobSteps);
             try
             {
-                if (kind == CopyJob.Rewind && divergence is var (end, fork)) steps.Rewind(source, end, fork);
-                else steps.Copy(source, isMerelyOutdated, isFromBackup);
+                if (kind == CopyJob.Rewind && divergence is var (end, fork)) rebuild.Rewind(source, end, fork);
+                else rebuild.ReplaceWithNewCopy(source, isMerelyOutdated, isFromBackup);
             }
-            catch (IOException) when (!work.Cancellation.IsCancellationRequested)
+            catch (IOException) when (!jobSteps.Cancellation.IsCancellationRequested)
             {
                 // This write is safe: the keeper reads the field only after it has seen the job end.
-                if (steps.NeedsNewCopy) _obstacle = FollowObstacle.WalMissing;
+                if (rebuild.NeedsNewCopy) _obstacle = FollowObstacle.WalMissing;
                 throw;
             }
         });
@@ -270,12 +270,12 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>Starts a background job that fetches the WAL after that position from the archive.</summary>
     public void StartFetch(UpstreamServer upstream, WalPosition end)
     {
-        EndCheck();
-        _fetch = StartJob(CopyJob.Fetch, work =>
+        EndUpstreamCheck();
+        _fetchJob = StartJob(CopyJob.Fetch, jobSteps =>
         {
-            var source = new RepairSource(paths, upstream, work.Cancellation);
+            var source = new RepairSource(paths, upstream, jobSteps.Cancellation);
             source.CheckIsPrimary();
-            new WalFetch(paths, server.Context.Options, source, work.Cancellation)
+            new WalFetch(paths, server.Context.Options, source, jobSteps.Cancellation)
                 .Run(end.Lsn, forcesFirstSegment: true);
         });
     }
@@ -288,8 +288,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         // Only an upgrade has From, which is the server installation that the database ran on before.
         var isRestore = facts.Procedure.From is null;
         var kind = isRestore ? CopyJob.Restore : CopyJob.Upgrade;
-        _job = StartPlannedJob(kind, work => Procedures.PlanReplacement(facts, work));
-        Procedures.TrackWork(facts.Procedure.Round, _job.Work);
+        _dataJob = StartPlannedJob(kind, work => Procedures.PlanReplacement(facts, work));
+        Procedures.TrackWork(facts.Procedure.Round, _dataJob.Work);
     }
 
     /// <summary>Ends a replacement, by keeping the new data or by putting the previous data back.</summary>
@@ -339,11 +339,11 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     public void Dispose()
     {
-        EndCheck();
+        EndUpstreamCheck();
         Procedures.Dispose();
     }
 
-    private void EndCheck()
+    private void EndUpstreamCheck()
     {
         _upstreamCheck?.Dispose();
         _upstreamCheck = null;
@@ -365,8 +365,8 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     private (LocalCopy, CopyDetails) ObserveJobOrCopy()
     {
-        if (_job is not { } job) return server.IsStarted ? ObserveServer() : ObserveData();
-        var copy = new LocalCopy(Streams: [], CopyData.Partial, Job: job.Kind, Percent: job.Data.Percent);
+        if (_dataJob is not { } job) return server.IsStarted ? ObserveServer() : ObserveData();
+        var copy = new LocalCopy(Streams: [], CopyData.Partial, Job: job.Kind, Percent: job.Steps.Percent);
         return (copy, new CopyDetails());
     }
 
@@ -395,7 +395,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         var copy = _onDisk with { Fault = fault };
         if (_primary is not null) return (_primary.Observe(copy, isApplied), _primary.Details);
         _standby ??= new StandbyRole(paths, server, endAtStart: null);
-        return (_standby.Observe(copy, isFetching: _fetch is not null), _standby.Details);
+        return (_standby.Observe(copy, isFetching: _fetchJob is not null), _standby.Details);
     }
 
     /// <summary>
@@ -432,9 +432,9 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
     /// <summary>Waits for the job, if there is one, records its outcome, and inspects the data again.</summary>
     private void EndJob()
     {
-        if (_job is not { } job) return;
+        if (_dataJob is not { } job) return;
         Task.WaitAny(job.Work);
-        _job = null;
+        _dataJob = null;
         _standby = null;
         _data = new DataFolder(paths);
         _canResume = null;
@@ -449,7 +449,7 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         else
         {
             // A cancelled job is neither a success nor a failure, so a restore or an upgrade has no outcome to report.
-            if (cancellation.IsCancellationRequested) Procedures.TrackWork(round: 0, work: null);
+            if (cancellation.IsCancellationRequested) Procedures.TrackWork(round: 0, task: null);
             else OnFailed(job);
             // The marker file shows an unfinished rebuild. Stop any server that the job has left running on that data.
             if (RebuildMark.Read(paths) is not null) server.Stop(TimeSpan.Zero);
@@ -460,10 +460,10 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
 
     private void EndFetch()
     {
-        if (_fetch is not { } job) return;
+        if (_fetchJob is not { } job) return;
         Task.WaitAny(job.Work);
         using var cancellation = job.Cancellation;
-        _fetch = null;
+        _fetchJob = null;
         _standby?.ForgetEnd();
         if (job.Work.IsCompletedSuccessfully)
         {
@@ -488,5 +488,5 @@ internal sealed class ManagedCopy(ServerPaths paths, ManagedServer server, NodeI
         _sinceFailure.Restart();
     }
 
-    private sealed record RunningJob(CopyJob Kind, DataJobSteps Data, Task Work, CancellationTokenSource Cancellation);
+    private sealed record RunningJob(CopyJob Kind, DataJobSteps Steps, Task Work, CancellationTokenSource Cancellation);
 }

@@ -95,39 +95,39 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
 
     protected override async Task StopAsync(AgentContext context)
     {
-        ServerProcess[] hung = [];
-        await IfAdoptedAsync(paths =>
+        ServerProcess[] hungProcesses = [];
+        await RunIfAdoptedAsync(paths =>
         {
             var keeper = new KeeperProcess(paths);
             keeper.Kill();
             // Use a short timeout if the keeper has failed: its server may hang, and the failover waits for this stop.
             var hasKeeperFailed = File.Exists(keeper.FailureFile);
             new Postmaster(paths).Stop(hasKeeperFailed ? CheckpointTimeout : _context.CleanStopTimeout);
-            hung = new Postmaster(paths).FindHungProcesses();
-            RemoveLimits(paths);
+            hungProcesses = new Postmaster(paths).FindHungProcesses();
+            RemoveRaisedLimits(paths);
             return InstanceState.Stopped;
         });
         // Processes that wait for a hung disk still hold the connections of their clients.
-        Array.ForEach(hung, HungSession.Disconnect);
+        Array.ForEach(hungProcesses, HungSession.Disconnect);
         if (_context is { Self: { } self, NodeSocket: { } socket })
             await ClusterLink.ReportDownAsync(
                 new Cluster(socket), DatabaseKeys.GetReportKey(_context.Resource, self.Id))
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    protected override Task<InstanceState> MonitorAsync(AgentContext context) => IfAdoptedAsync(paths =>
+    protected override Task<InstanceState> MonitorAsync(AgentContext context) => RunIfAdoptedAsync(paths =>
     {
         var keeper = new KeeperProcess(paths);
         if (keeper.SendAction("monitor", _context) is { } state) return (InstanceState)state;
         // The keeper does not answer. That is a failure, unless both the keeper and the server are gone.
-        if (keeper.HasProcesses || new Postmaster(paths).HasProcesses()) throw KeeperFailure(paths);
+        if (keeper.HasProcesses || new Postmaster(paths).HasProcesses()) throw CreateKeeperFailure(paths);
         if (_context.IsRecurring && File.Exists(keeper.FailureFile))
-            Console.Error.WriteLine(AgentRun.ReasonPrefix + KeeperFailure(paths).Message);
+            Console.Error.WriteLine(AgentRun.ReasonPrefix + CreateKeeperFailure(paths).Message);
         return InstanceState.Stopped;
     });
 
     /// <summary>Returns the error for a keeper that does not answer, with the reason it left behind, if any.</summary>
-    private static AgentException KeeperFailure(ServerPaths paths)
+    private static AgentException CreateKeeperFailure(ServerPaths paths)
     {
         var reason = ServerFiles.Read(new KeeperProcess(paths).FailureFile);
         if (reason == "") reason = $"the agent's process ocf-postgresql does not run; see {paths.Log}";
@@ -138,7 +138,7 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     /// Removes the lines in which the keeper has recorded its values for settings such as <c>max_connections</c>. They
     /// would keep an operator from lowering such a setting. If the removal fails, the next start repeats it.
     /// </summary>
-    private static void RemoveLimits(ServerPaths paths)
+    private static void RemoveRaisedLimits(ServerPaths paths)
     {
         try
         {
@@ -182,14 +182,14 @@ internal sealed class PostgreSqlAgent() : ResourceAgent(
     }
 
     private int SendToKeeper(ServerPaths paths, string action) =>
-        new KeeperProcess(paths).SendAction(action, _context) ?? throw KeeperFailure(paths);
+        new KeeperProcess(paths).SendAction(action, _context) ?? throw CreateKeeperFailure(paths);
 
     /// <summary>
     /// Runs the action only if the agent has taken over this server, and otherwise reports the resource as stopped.
     /// Parameters that lead to no folder also count as stopped: nothing can have been started with them, and a failed
     /// stop would get the node fenced.
     /// </summary>
-    private async Task<InstanceState> IfAdoptedAsync(Func<ServerPaths, InstanceState> operation)
+    private async Task<InstanceState> RunIfAdoptedAsync(Func<ServerPaths, InstanceState> operation)
     {
         try
         {

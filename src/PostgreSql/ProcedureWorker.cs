@@ -31,7 +31,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     private CancellationTokenSource? _checkCancellation;
 
     /// <summary>The text last written by <see cref="UpdatePermitFile"/>; null before the first write.</summary>
-    private string? _permit;
+    private string? _permittedVersion;
 
     /// <summary>The latest background deletion of a restore's files. The next restore waits for it.</summary>
     private Task _cleanUp = Task.CompletedTask;
@@ -40,7 +40,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     /// The procedure id and the files of the restore that may have files on the disk; null if none has. The initial
     /// value, with the id zero, stands for the files that an earlier keeper may have left, so that they are deleted.
     /// </summary>
-    private (ulong Procedure, RestorePreparation? Files)? _restore = (0, null);
+    private (ulong Procedure, RestorePreparation? Files)? _restoreOnDisk = (0, null);
 
     /// <summary>The state of the latest check or job; null if there is none.</summary>
     public ProcedureWork? Work
@@ -60,16 +60,16 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         var procedure = facts.Procedure;
         var isRestore = procedure.Goal.Place is null;
         _checkCancellation = new CancellationTokenSource(isRestore ? Timeout.InfiniteTimeSpan : CheckTimeout);
-        var work = new DataJobSteps(paths, server, _checkCancellation.Token);
+        var jobSteps = new DataJobSteps(paths, server, _checkCancellation.Token);
         // The check of an upgrade runs pg_upgrade against the primary, which must let it log in to every database.
-        server.IsInspected = isPrimary && procedure.Goal.Task == DatabaseTask.Upgrade;
-        if (server.IsInspected) server.EnsureHbaRules();
-        var restore = isRestore ? CreateRestoreJob(facts, work) : null;
+        server.AllowsUpgradeLogins = isPrimary && procedure.Goal.Task == DatabaseTask.Upgrade;
+        if (server.AllowsUpgradeLogins) server.EnsureHbaRules();
+        var restore = isRestore ? CreateRestoreJob(facts, jobSteps) : null;
         _lastWork = (procedure.Round, Background.Run(Check, wake));
 
         void Check()
         {
-            var upgrade = new UpgradeJob(paths, server, work, facts.Record, procedure);
+            var upgrade = new UpgradeJob(paths, server, jobSteps, facts.Record, procedure);
             if (procedure.Goal.Place is not { } targetPlace) restore?.Check(isPrimary);
             else if (procedure.Goal.Task == DatabaseTask.Upgrade) upgrade.Check(targetPlace, isPrimary);
             else upgrade.CheckUndo(targetPlace, self);
@@ -77,18 +77,18 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     }
 
     /// <summary>Returns the upgrade or restore job to run in the stage <see cref="DatabaseStage.Working"/>.</summary>
-    public Action PlanReplacement(ProcedureFacts facts, DataJobSteps work)
+    public Action PlanReplacement(ProcedureFacts facts, DataJobSteps jobSteps)
     {
         if (facts.Procedure.From is { } sourcePlace)
-            return () => new UpgradeJob(paths, server, work, facts.Record, facts.Procedure).Run(sourcePlace);
-        return CreateRestoreJob(facts, work).Run;
+            return () => new UpgradeJob(paths, server, jobSteps, facts.Record, facts.Procedure).Run(sourcePlace);
+        return CreateRestoreJob(facts, jobSteps).Run;
     }
 
     /// <summary>Records the task whose outcome is reported for that round.</summary>
-    /// <param name="work">
+    /// <param name="task">
     /// Null if the task was cancelled, which is neither a success nor a failure of the procedure.
     /// </param>
-    public void TrackWork(ulong round, Task? work) => _lastWork = work is null ? null : (round, work);
+    public void TrackWork(ulong round, Task? task) => _lastWork = task is null ? null : (round, task);
 
     /// <summary>
     /// Follows the procedure in the database record: cancels a check that nobody waits for, deletes files that a
@@ -101,10 +101,10 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         if (isCheckOutdated) EndCheck();
 
         // A restore needs its files until the stage Following, in which it only waits for the standbys to stream.
-        var isRestoring = procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restore?.Procedure;
+        var isRestoring = procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restoreOnDisk?.Procedure;
         // Failure is null while the work runs, empty after a success, and otherwise the error.
         var isWorkRunning = Work is { Failure: null };
-        if (_restore is not null && !isRestoring && !isWorkRunning) DiscardRestore();
+        if (_restoreOnDisk is not null && !isRestoring && !isWorkRunning) DiscardRestore();
         UpdatePermitFile(record);
     }
 
@@ -118,13 +118,13 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         // While an upgrade or its undoing is prepared, permit the version that it leads to. Otherwise, if an operator
         // has begun to undo the last upgrade, permit the upgraded version, which is the successor of the version before
         // that upgrade (Former). A missing version gives an empty text.
-        var permit = procedure is { Stage: DatabaseStage.Checking or DatabaseStage.Ready, IsCheckOnly: false }
+        var permittedVersion = procedure is { Stage: DatabaseStage.Checking or DatabaseStage.Ready, IsCheckOnly: false }
             ? $"{procedure.Goal.Place?.Version}"
             : $"{record.Former?.Successor?.Version}";
-        if (permit == _permit) return;
-        if (permit == "") File.Delete(paths.PermitFile);
-        else ServerFiles.WriteIfChanged(paths.PermitFile, permit);
-        _permit = permit;
+        if (permittedVersion == _permittedVersion) return;
+        if (permittedVersion == "") File.Delete(paths.PermitFile);
+        else ServerFiles.WriteIfChanged(paths.PermitFile, permittedVersion);
+        _permittedVersion = permittedVersion;
     }
 
     public void Dispose() => EndCheck();
@@ -134,19 +134,19 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     {
         if (_checkCancellation is null) return;
         _checkCancellation.Cancel();
-        if (_lastWork is var (_, work)) Task.WaitAny([work], Postmaster.KillTimeout);
+        if (_lastWork is var (_, task)) Task.WaitAny([task], Postmaster.KillTimeout);
         _checkCancellation.Dispose();
         _checkCancellation = null;
         _lastWork = null;
-        server.IsInspected = false;
+        server.AllowsUpgradeLogins = false;
     }
 
-    private RestoreJob CreateRestoreJob(ProcedureFacts facts, DataJobSteps work)
+    private RestoreJob CreateRestoreJob(ProcedureFacts facts, DataJobSteps jobSteps)
     {
-        if (_restore?.Procedure != facts.Procedure.Id) DiscardRestore();
-        var files = _restore?.Files ?? new RestorePreparation(paths, _cleanUp);
-        _restore = (facts.Procedure.Id, files);
-        return new RestoreJob(paths, server, work, facts, files);
+        if (_restoreOnDisk?.Procedure != facts.Procedure.Id) DiscardRestore();
+        var files = _restoreOnDisk?.Files ?? new RestorePreparation(paths, _cleanUp);
+        _restoreOnDisk = (facts.Procedure.Id, files);
+        return new RestoreJob(paths, server, jobSteps, facts, files);
     }
 
     /// <summary>
@@ -156,7 +156,7 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     private void DiscardRestore()
     {
         var earlier = _cleanUp;
-        _restore = null;
+        _restoreOnDisk = null;
         _cleanUp = Background.Run(() =>
         {
             Task.WaitAny(earlier);

@@ -16,8 +16,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private readonly Stopwatch _sinceRun = Stopwatch.StartNew();
-    private readonly WalArchive _archive = new(paths);
-    private readonly ArchiveOwnership _ownership = new(paths, server);
+    private readonly WalArchive _walArchive = new(paths);
+    private readonly ArchiveOwnership _archiveOwnership = new(paths, server);
 
     /// <summary>The state of the server at the last call of <see cref="RunIfDue"/>.</summary>
     private ServerState _lastServerState;
@@ -38,7 +38,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     public DiskRoom Room { get; private set; }
 
     /// <inheritdoc cref="CopyDetails.OwnsArchive"/>
-    public bool OwnsArchive => _ownership.IsOwnershipProven;
+    public bool OwnsArchive => _archiveOwnership.IsOwnershipProven;
 
     /// <summary>Set by the keeper when the parameters have changed, to run the maintenance at once.</summary>
     public bool IsDue { get; set; }
@@ -51,9 +51,9 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     {
         // The states are ordered Down, Starting, Standby, Primary. Only the last two accept sessions.
         var wasDownOrStarting = _lastServerState < ServerState.Standby;
-        var hasStartedOrOpened = wasDownOrStarting && local.Server > _lastServerState;
-        var mustRunNow = IsDue || _ownership.HasPendingResult || _primarySettingsDigest != cluster.SettingsDigest
-            || hasStartedOrOpened;
+        var hasAdvancedState = wasDownOrStarting && local.Server > _lastServerState;
+        var mustRunNow = IsDue || _archiveOwnership.HasPendingResult || _primarySettingsDigest != cluster.SettingsDigest
+            || hasAdvancedState;
         // As a standby, this copy listed the settings in which it differed from its primary. Now that it is the primary
         // itself, that list is void.
         if (local.Server == ServerState.Primary && Facts is { Differing: [_, ..] })
@@ -86,15 +86,15 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     /// </summary>
     public void AdmitStandbys(CopyContext context, ReplicationLogin? login) => RunRecordingFault(() =>
     {
-        new ReplicationSlots(server.Query, self).EnsureSlotsFor(context.NodesWhere(_ => true));
+        new ReplicationSlots(server.Query, self).EnsureSlotsFor(context.GetNodesMatching(_ => true));
         login?.EnsureRole(server.Query);
     });
 
     /// <summary>Cancels the background work on the archive. A later run starts it again.</summary>
     public void Dispose()
     {
-        _archive.Dispose();
-        _ownership.Dispose();
+        _walArchive.Dispose();
+        _archiveOwnership.Dispose();
     }
 
     /// <summary>
@@ -130,21 +130,21 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
 
         // Every copy has slots for the others, and keeps the WAL from the position that the primary publishes.
         var slots = new ReplicationSlots(query, self);
-        slots.EnsureSlotsFor(context.NodesWhere(_ => true));
+        slots.EnsureSlotsFor(context.GetNodesMatching(_ => true));
         if (local.IsStreaming) slots.AdvanceOnStandby(WalText.ParseLsn(cluster.KeepWalFrom));
 
         // While another copy is being rewound or copied from this primary, the primary may have to make the replication
         // role a superuser, and to hide lost+found from the base backup.
-        var members = context.NodesWhere(name => cluster.Membership.Members.Any(each => each.Name == name));
-        var access = new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
-        if (isPrimary) login?.EnsureRole(query, access.NeedsSuperuser(query));
-        access.HideOrRestoreLostAndFound(isPrimary);
+        var members = context.GetNodesMatching(name => cluster.Membership.Members.Any(each => each.Name == name));
+        var repairAccess = new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
+        if (isPrimary) login?.EnsureRole(query, repairAccess.NeedsSuperuser(query));
+        repairAccess.HideOrRestoreLostAndFound(isPrimary);
 
         var archiveFault = AdvanceArchive(query, local, context);
         if (isPrimary)
         {
             // The slots must keep the WAL that is not archived yet. A suspended archive sets no such bound.
-            var neededByArchive = server.HoldsArchiving ? ulong.MaxValue : _archive.RetainFromLsn;
+            var neededByArchive = server.HoldsArchiving ? ulong.MaxValue : _walArchive.RetainFromLsn;
             cluster.PublishKeepWalFrom(slots.AdvanceOnPrimary(neededByArchive));
         }
 
@@ -168,13 +168,13 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
     {
         var isPrimary = local.Server == ServerState.Primary;
         if (isPrimary && cluster.State?.Record is { HoldsArchiving: true } record)
-            _ownership.Advance(query, record, wake);
-        else _ownership.Dispose();
-        if (server.HoldsArchiving) return isPrimary ? _ownership.Fault : null;
+            _archiveOwnership.StartOrPollCheck(query, record, wake);
+        else _archiveOwnership.Dispose();
+        if (server.HoldsArchiving) return isPrimary ? _archiveOwnership.Fault : null;
         var reader = context.Settings.HasArchive ? new ArchiveTool(paths, context.Options) : null;
-        _archive.Advance(query, local, cluster.Archived, reader);
-        if (isPrimary) cluster.PublishArchivedRange($"{_archive.Range}");
-        return _archive.Warning;
+        _walArchive.Advance(query, local, cluster.Archived, reader);
+        if (isPrimary) cluster.PublishArchivedRange($"{_walArchive.Range}");
+        return _walArchive.Warning;
     }
 
     private ServerFacts ReadFacts(Func<string, List<string[]>> query, LocalCopy local, SettingsSurvey settings)
@@ -187,7 +187,7 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
             FitIntoReport(settings.PendingRestart, ServerFacts.MaxSettings),
             FitIntoReport(isPrimary ? [] : settings.FindDifferences(_primarySettingsDigest), ServerFacts.MaxSettings),
             FitIntoReport(slots.Usable, ServerFacts.MaxSlots), server.HasNewPrograms, settings.LowersLimits,
-            slots.HasFailoverSlots, _archive.UnarchivedCount);
+            slots.HasFailoverSlots, _walArchive.UnarchivedCount);
 
         // The name of an extension's setting may be longer than a report allows.
         static string[] FitIntoReport(IEnumerable<string> names, int count) =>

@@ -59,7 +59,7 @@ internal static class ExternalClusterReader
     private static YamlMapping? ValidateAndMask(YamlNode root, ValueReader values, Testbed testbed)
     {
         if (values.Mapping(root, "the file") is not { } file) return null;
-        var parts = new ClusterReader(values, testbed.Components).Read(file, "cluster", addressesNeeded: false);
+        var parts = new ClusterReader(values, testbed.Components).Read(file, "cluster", isRealCluster: false);
         // Mask secrets: traces contain the cluster, and build servers publish them. No simulated agent needs a secret.
         return parts is null ? null : ClusterList.WithParameters(file.Mapping, MaskSecret);
     }

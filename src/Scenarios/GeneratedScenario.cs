@@ -7,11 +7,11 @@ namespace Ocf.Scenarios;
 /// YAML tree, which is then read like any other. The reader therefore validates each generated cluster, and all later
 /// stages see a plain scenario.
 /// </summary>
-/// <param name="draw">The parsed <c>drawn</c> section, whose <c>Draw</c> generates the YAML of a cluster.</param>
+/// <param name="clusterGenerator">The parsed <c>drawn</c> section, whose <c>Draw</c> generates the YAML of a cluster.</param>
 /// <param name="file">The YAML tree of the scenario file.</param>
 /// <param name="source">The text of the file, for error messages.</param>
 /// <param name="testbed">The vocabulary that the scenario may use, or null for the standard testbed.</param>
-internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, SourceText source, Testbed? testbed)
+internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw clusterGenerator, SourceText source, Testbed? testbed)
 {
     /// <summary>
     /// Reads the scenario, and validates the rest of the file against both the largest and the smallest cluster that a
@@ -26,19 +26,19 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, Sour
         // The smallest cluster is a placeholder. Each run replaces it by calling Generator with its seed.
         var firstAlternatives = new ExtremeChoices(_ => 0);
         if (Read(firstAlternatives, values) is not { } smallest) return null;
-        return smallest with { Drawn = draw, Generator = GenerateScenario };
+        return smallest with { Drawn = clusterGenerator, Generator = GenerateScenario };
     }
 
     /// <summary>The optional features, such as workloads, that a seed may add to the scenario.</summary>
-    private IReadOnlyList<Feature> Features => draw.HasEverything ? (testbed ?? StandardTestbed.Testbed).Features : [];
+    private IReadOnlyList<Feature> Features => clusterGenerator.HasEverything ? (testbed ?? StandardTestbed.Testbed).Features : [];
 
     /// <summary>Generates the scenario's YAML for a seed, from a reference architecture or a random cluster.</summary>
     public ScenarioDraft CreateDraft(ulong seed)
     {
         var choices = new SeededChoices(seed);
-        if (draw.HasArchitectures && ReferenceArchitecture.ForSeed(seed) is { } architecture)
+        if (clusterGenerator.HasArchitectures && ReferenceArchitecture.ForSeed(seed) is { } architecture)
             return architecture.CreateDraft(file, choices);
-        return new ScenarioDraft(file.With("cluster", draw.Draw(choices)), choices, Features);
+        return new ScenarioDraft(file.With("cluster", clusterGenerator.Draw(choices)), choices, Features);
     }
 
     private Scenario GenerateScenario(ulong seed)
@@ -62,7 +62,7 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw draw, Sour
 
     /// <summary>Reads the file with the cluster that the given choices generate.</summary>
     private Scenario? Read(IChoices choices, ValueReader values) =>
-        ScenarioReader.ReadWithInlineCluster(file.With("cluster", draw.Draw(choices)), values, testbed);
+        ScenarioReader.ReadWithInlineCluster(file.With("cluster", clusterGenerator.Draw(choices)), values, testbed);
 
     /// <summary>A source of choices that always picks the first alternative, or always the last.</summary>
     private sealed class ExtremeChoices(Func<long, long> choose) : IChoices

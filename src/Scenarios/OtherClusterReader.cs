@@ -15,7 +15,7 @@ internal static class OtherClusterReader
         // Give the other cluster the tickets of the main cluster, unless it has its own.
         if (node is YamlMapping otherYaml && (otherYaml.Find("tickets") ?? mainYaml.Find("tickets")) is { } tickets)
             node = otherYaml.Put("tickets", tickets);
-        if (values.Mapping(node, "'other-cluster'") is not { } reader) return null;
+        if (values.Mapping(node, "'other-cluster'") is not { } otherMapping) return null;
 
         // The first ticket site that is not the main cluster is the default name of the other cluster.
         var otherSite = mainCluster.ArbitratedTickets.SelectMany(each => each.Sites)
@@ -23,7 +23,7 @@ internal static class OtherClusterReader
         if (otherSite is null)
             return ReportError("'other-cluster' is another site of a ticket; give 'cluster' its 'tickets'");
         var clusterReader = new ClusterReader(values, testbed.Components);
-        if (clusterReader.Read(reader, otherSite, addressesNeeded: false) is not { } parts) return null;
+        if (clusterReader.Read(otherMapping, otherSite, isRealCluster: false) is not { } parts) return null;
 
         // The checkers must know what each fence device really cuts.
         var cluster = SimulatedCluster.WithActualFenceScopes(parts.Configuration);
@@ -36,13 +36,13 @@ internal static class OtherClusterReader
         var context = new ScenarioReadContext(
             values, cluster, new ConditionNames(cluster, steps: [], testbed.Facts), testbed.Verbs)
         {
-            CheckEdit = new ClusterEdits(cluster, reader.Mapping).Check,
+            CheckEdit = new ClusterEdits(cluster, otherMapping.Mapping).Check,
         };
         return (parts with { Configuration = cluster }, context);
 
         (ClusterParts, ScenarioReadContext)? ReportError(string message)
         {
-            values.Diagnostics.Error(reader.Mapping.Place, Codes.Contradiction, message);
+            values.Diagnostics.Error(otherMapping.Mapping.Place, Codes.Contradiction, message);
             return null;
         }
     }

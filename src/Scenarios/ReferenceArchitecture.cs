@@ -20,21 +20,21 @@ internal sealed class ReferenceArchitecture
 
     private static readonly ReferenceArchitecture[] All =
     [
-        .. from name in typeof(ReferenceArchitecture).Assembly.GetManifestResourceNames().Order(StringComparer.Ordinal)
-           where name.StartsWith(ResourceNamePrefix, StringComparison.Ordinal)
-           select new ReferenceArchitecture(name),
+        .. from embeddedFileName in typeof(ReferenceArchitecture).Assembly.GetManifestResourceNames().Order(StringComparer.Ordinal)
+           where embeddedFileName.StartsWith(ResourceNamePrefix, StringComparison.Ordinal)
+           select new ReferenceArchitecture(embeddedFileName),
     ];
 
     private readonly ClusterConfiguration _cluster;
     private readonly YamlNode _clusterYaml;
 
-    private ReferenceArchitecture(string name)
+    private ReferenceArchitecture(string embeddedFileName)
     {
-        using var stream = typeof(ReferenceArchitecture).Assembly.GetManifestResourceStream(name) ?? Stream.Null;
+        using var stream = typeof(ReferenceArchitecture).Assembly.GetManifestResourceStream(embeddedFileName) ?? Stream.Null;
         // The samples call their address "vip", but the scenario file may refer to a cluster resource named "g1".
         var text = new StreamReader(stream).ReadToEnd().Replace("vip", "g1", StringComparison.Ordinal);
-        _cluster = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), name).Value?.Cluster
-            ?? throw new InvariantViolation($"{name} is no cluster file");
+        _cluster = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), embeddedFileName).Value?.Cluster
+            ?? throw new InvariantViolation($"{embeddedFileName} is no cluster file");
         _clusterYaml = SimulatedCluster.BuildTree(_cluster, DeviceModels.Measured);
     }
 

@@ -39,7 +39,7 @@ public static class ScenarioReader
         if (values.Mapping(root, "the scenario") is not { } file) return null;
 
         // Fetch every top-level key first. Finish then reports the keys that were not fetched as unknown.
-        values.Number(file.Require("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
+        values.Number(file.Require("ocf"), "'ocf' (the version of the format)", otherwise: 1, min: 1, max: 1);
         var name = ReadName(values, file.Require("name"));
         var summary = ReadSummary(values, file.Get("summary"));
         var tags = ReadTags(values, file.Get("tags"));
@@ -62,16 +62,16 @@ public static class ScenarioReader
         // The remaining sections refer to the cluster's nodes and resources, and to the ids of steps.
         var stepIds = StepReader.CollectIds(values, stepsNode);
         if (values.Mapping(clusterNode, "'cluster'") is not { } cluster) return null;
-        var reader = new ClusterReader(values, testbed.Components);
-        if (reader.Read(cluster, name, addressesNeeded: false) is not { } parts) return null;
-        parts = parts with { Configuration = SimulatedCluster.WithActualFenceScopes(parts.Configuration) };
+        var clusterReader = new ClusterReader(values, testbed.Components);
+        if (clusterReader.Read(cluster, name, isRealCluster: false) is not { } clusterParts) return null;
+        clusterParts = clusterParts with { Configuration = SimulatedCluster.WithActualFenceScopes(clusterParts.Configuration) };
         var testbedWithoutPlugins = testbed;
-        testbed = WithPlugins(testbed, parts, values, cluster.Mapping.Place);
-        var names = new ConditionNames(parts.Configuration, stepIds, testbed.Facts);
-        var otherCluster = OtherClusterReader.Read(values, otherNode, cluster.Mapping, parts.Configuration, testbed);
-        var context = new ScenarioReadContext(values, parts.Configuration, names, testbed.Verbs)
+        testbed = WithPlugins(testbed, clusterParts, values, cluster.Mapping.Place);
+        var names = new ConditionNames(clusterParts.Configuration, stepIds, testbed.Facts);
+        var otherCluster = OtherClusterReader.Read(values, otherNode, cluster.Mapping, clusterParts.Configuration, testbed);
+        var context = new ScenarioReadContext(values, clusterParts.Configuration, names, testbed.Verbs)
         {
-            CheckEdit = new ClusterEdits(parts.Configuration, cluster.Mapping).Check,
+            CheckEdit = new ClusterEdits(clusterParts.Configuration, cluster.Mapping).Check,
             OtherCluster = otherCluster?.Context,
         };
         var network = NetworkReader.Read(context, networkNode);
@@ -79,8 +79,8 @@ public static class ScenarioReader
         var steps = new StepReader(context).Read(values.List(stepsNode, "'steps'"));
         var expect = new ExpectationsReader(context, testbed, workloads, steps).Read(expectNode);
         return new Scenario(
-            values.Source.FileName, name, summary, tags, seeds, limit, outcome, parts.Configuration, parts.Devices,
-            network, parts.Clocks, steps, expect)
+            values.Source.FileName, name, summary, tags, seeds, limit, outcome, clusterParts.Configuration, clusterParts.Devices,
+            network, clusterParts.Clocks, steps, expect)
         {
             Testbed = testbed,
             ReadWith = testbedWithoutPlugins,
@@ -93,14 +93,14 @@ public static class ScenarioReader
     }
 
     /// <summary>Extends the testbed with the vocabulary and invariants of the plug-ins that the cluster runs.</summary>
-    private static Testbed WithPlugins(Testbed testbed, ClusterParts parts, ValueReader values, Place cluster)
+    private static Testbed WithPlugins(Testbed testbed, ClusterParts clusterParts, ValueReader values, Place clusterPlace)
     {
-        if (parts.Plugins.Count == 0) return testbed;
+        if (clusterParts.Plugins.Count == 0) return testbed;
         try
         {
             return testbed.With(
             [
-                .. from each in parts.Plugins
+                .. from each in clusterParts.Plugins
                    // A plug-in without test vocabulary of its own gets an empty slice, so that it still runs.
                    let slice = (each.Plugin as ITestbedPlugin)?.Slice ?? new TestbedSlice(each.Kind.Role)
                    select slice with { Component = each.Kind },
@@ -109,7 +109,7 @@ public static class ScenarioReader
         catch (Exception exception)
         {
             // A name may already be in use, and a plug-in's code may throw any exception.
-            values.Diagnostics.Error(cluster, Codes.BadCluster, $"a plug-in does not fit: {exception.Message}");
+            values.Diagnostics.Error(clusterPlace, Codes.BadCluster, $"a plug-in does not fit: {exception.Message}");
             return testbed;
         }
     }
@@ -118,8 +118,8 @@ public static class ScenarioReader
     {
         if (node is null || values.Mapping(node, "'protocol-levels'") is not { } levels) return null;
         var (oldest, newest) = LevelRange.Ours;
-        var from = values.Number(levels.Require("from"), "'from'", otherwise: oldest, least: oldest, most: newest);
-        var to = values.Number(levels.Get("to"), "'to'", otherwise: newest, least: from, most: newest);
+        var from = values.Number(levels.Require("from"), "'from'", otherwise: oldest, min: oldest, max: newest);
+        var to = values.Number(levels.Get("to"), "'to'", otherwise: newest, min: from, max: newest);
         levels.Finish();
         return new LevelRange(from, to);
     }

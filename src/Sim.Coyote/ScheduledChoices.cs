@@ -15,8 +15,8 @@ internal sealed class ScheduledChoices(IChoices seeded, Operations operations, R
     public int Open(string domain, string owner)
     {
         var stream = seeded.Open(domain, owner);
-        if (domain == FaultBudget.MomentDomain) _momentStreams.Add(stream);
-        if (domain == FaultBudget.MoveDomain) _moveStreams.Add(stream);
+        if (domain == FaultBudget.TimingStreamName) _momentStreams.Add(stream);
+        if (domain == FaultBudget.MoveStreamName) _moveStreams.Add(stream);
         return stream;
     }
 

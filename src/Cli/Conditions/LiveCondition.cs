@@ -25,7 +25,7 @@ internal sealed class LiveCondition(string text, string? socket)
         var status = LocalNode.StatusWithFactsAsync(socket, explain: "", stop: default).GetAwaiter().GetResult();
         try
         {
-            (var holds, Explanation) = new StatusFacts(status.ToSnapshot()).Judge(text);
+            (var holds, Explanation) = new StatusFacts(status.ToSnapshot()).EvaluateCondition(text);
             return holds;
         }
         catch (FormatException fault)

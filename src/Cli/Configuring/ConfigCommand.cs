@@ -113,9 +113,9 @@ internal static class ConfigCommand
         var merged = CompatibilityMode.ReplacesCommandedModes
             ? Scenarios.CommandedModes.OverrideModes(Encoding.UTF8.GetString(running), text)
             : mergeModes(Encoding.UTF8.GetString(running), text);
-        foreach (var (mode, isOn) in Scenarios.CommandedModes.Differences(merged, text))
+        foreach (var (mode, isOn) in Scenarios.CommandedModes.FindDifferingModes(merged, text))
         {
-            var state = isOn ? $"on; to end it, run: {Scenarios.CommandedModes.CommandToEnd(mode)}" : "off";
+            var state = isOn ? $"on; to end it, run: {Scenarios.CommandedModes.GetCommandToEndMode(mode)}" : "off";
             terminal.Output.WriteLine($"{mode} stays as a command has set it, which is {state}");
         }
 

@@ -18,7 +18,7 @@ internal static class ArbiterText
         var host = values.Scalar(mapping.Require("host"), "'host'");
         if (host is not null && Uri.CheckHostName(host.Value) == UriHostNameType.Unknown)
             values.Diagnostics.Error(host.Place, Codes.BadName, $"'{host.Value}' is no host name or IP address");
-        var port = values.Number(mapping.Get("port"), "'port'", ArbiterAddress.DefaultPort, least: 1, ushort.MaxValue);
+        var port = values.Number(mapping.Get("port"), "'port'", ArbiterAddress.DefaultPort, min: 1, ushort.MaxValue);
         var fingerprint = values.Scalar(mapping.Get("fingerprint"), "'fingerprint'");
         var isFingerprintValid = fingerprint?.Value is { } digits
             ? digits.Length == FingerprintLength && digits.All(char.IsAsciiHexDigit)

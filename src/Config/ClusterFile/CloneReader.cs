@@ -12,10 +12,10 @@ internal static class CloneReader
     public static CloneOptions? Read(ValueReader values, YamlNode? node, string ownerLabel, int nodeCount)
     {
         if (values.Mapping(node, $"'clone' of {ownerLabel}") is not { } clone) return null;
-        var max = values.Number(clone.Get("clone-max"), "'clone-max'", nodeCount, least: 1, nodeCount);
+        var max = values.Number(clone.Get("clone-max"), "'clone-max'", nodeCount, min: 1, nodeCount);
         var promotedMax = ReadPromotedMax(values, clone, ownerLabel, nodeCount);
         var options = ResourceOptions.Clone.Read(values, clone, ResourceOptions.Clone.Defaults);
-        var min = values.Number(clone.Get("clone-min"), "'clone-min'", otherwise: 0, least: 0, max);
+        var min = values.Number(clone.Get("clone-min"), "'clone-min'", otherwise: 0, min: 0, max);
         // Only validate this flag, and mark its key as known.
         values.Flag(clone.Get("globally-unique"), "'globally-unique'", otherwise: false);
         foreach (var key in (string[])["clone-node-max", "promoted-node-max"])
@@ -33,7 +33,7 @@ internal static class CloneReader
     {
         var isPromotable = values.Flag(clone.Get("promotable"), "'promotable'", otherwise: false);
         var promotedNode = clone.Get("promoted-max");
-        var promotedMax = values.Number(promotedNode, "'promoted-max'", otherwise: 1, least: 1, upperBound);
+        var promotedMax = values.Number(promotedNode, "'promoted-max'", otherwise: 1, min: 1, upperBound);
         if (promotedNode is not null && !isPromotable)
             values.Diagnostics.Error(
                 promotedNode.Place, Codes.Contradiction, $"'promoted-max' of {ownerLabel} needs 'promotable: true'");

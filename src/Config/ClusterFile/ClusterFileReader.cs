@@ -49,7 +49,7 @@ public static class ClusterFileReader
         if (root is not YamlMapping file || file.Find("name") is not YamlScalar name) return null;
         if (values.Mapping(file.Find("cluster"), "'cluster'") is not { } cluster) return null;
         var reader = new ClusterReader(values, extraComponents: []);
-        return reader.Read(cluster, name.Value, addressesNeeded: false)?.Configuration;
+        return reader.Read(cluster, name.Value, isRealCluster: false)?.Configuration;
     }
 
     private static AccessOptions ReadAccess(ValueReader values, YamlNode? node)
@@ -67,11 +67,11 @@ public static class ClusterFileReader
     /// that it can contain a cluster file unchanged.
     /// </summary>
     internal static (string KeyFile, string FormerKeyFile, AccessOptions Access) ReadLocalKeys(
-        ValueReader values, MappingReader file, bool isKeyNeeded)
+        ValueReader values, MappingReader file, bool isKeyFileRequired)
     {
         // The format version is only validated, because there is just one.
-        values.Number(file.Get("ocf"), "'ocf' (the version of the format)", otherwise: 1, least: 1, most: 1);
-        var keyFile = values.Scalar(isKeyNeeded ? file.Require("key-file") : file.Get("key-file"), "'key-file'");
+        values.Number(file.Get("ocf"), "'ocf' (the version of the format)", otherwise: 1, min: 1, max: 1);
+        var keyFile = values.Scalar(isKeyFileRequired ? file.Require("key-file") : file.Get("key-file"), "'key-file'");
         var previousKeyFile = values.Scalar(file.Get("former-key-file"), "'former-key-file'");
         foreach (var key in file.Mapping.Entries.Select(each => each.Key.Value).Where(IsExtension)) file.Ignore(key);
         return (keyFile?.Value ?? "", previousKeyFile?.Value ?? "", ReadAccess(values, file.Get("access")));
@@ -80,10 +80,10 @@ public static class ClusterFileReader
     private static ClusterFile? ReadFile(YamlNode root, ValueReader values)
     {
         if (values.Mapping(root, "the file") is not { } file) return null;
-        var localKeys = ReadLocalKeys(values, file, isKeyNeeded: true);
+        var localKeys = ReadLocalKeys(values, file, isKeyFileRequired: true);
         // Only check that the name is present. ClusterReader reads its value.
         file.Require("name");
-        var parts = new ClusterReader(values, extraComponents: []).Read(file, defaultName: "", addressesNeeded: true);
+        var parts = new ClusterReader(values, extraComponents: []).Read(file, defaultName: "", isRealCluster: true);
         return parts is null
             ? null
             : new ClusterFile(parts.Configuration, localKeys.KeyFile, localKeys.FormerKeyFile, localKeys.Access);

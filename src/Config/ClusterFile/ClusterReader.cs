@@ -25,22 +25,22 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
 {
     /// <summary>
     /// Reads the cluster. Returns null if it has no usable nodes, because every reference to a node would then be
-    /// reported as unknown. <paramref name="addressesNeeded"/> is true for the file of a real node, and false for a
+    /// reported as unknown. <paramref name="isRealCluster"/> is true for the file of a real node, and false for a
     /// scenario.
     /// </summary>
-    public ClusterParts? Read(MappingReader cluster, string defaultName, bool addressesNeeded)
+    public ClusterParts? Read(MappingReader cluster, string defaultName, bool isRealCluster)
     {
         // For a real node, ClusterFileReader has read these keys. A scenario only has to accept them.
-        if (!addressesNeeded) ClusterFileReader.ReadLocalKeys(values, cluster, isKeyNeeded: false);
+        if (!isRealCluster) ClusterFileReader.ReadLocalKeys(values, cluster, isKeyFileRequired: false);
         var name = ReadName(cluster.Get("name")) ?? defaultName;
         var revision = ReadRevision(cluster.Get("revision"));
         var networks = NetworksText.ReadNames(values, cluster.Get("networks"));
-        var nodes = new NodesReader(values, networks).Read(cluster.Require("nodes"), addressesNeeded);
+        var nodes = new NodesReader(values, networks).Read(cluster.Require("nodes"), isRealCluster);
         if (nodes is null) return null;
 
         var names = new NodeNames(nodes, values.Diagnostics);
         var options = new OptionsReader(values);
-        var quorum = new QuorumReader(values, [.. nodes.Where(node => !node.IsRemote)], addressesNeeded)
+        var quorum = new QuorumReader(values, [.. nodes.Where(node => !node.IsRemote)], isRealCluster)
             .Read(cluster.Get("quorum"));
         var timing = options.ReadTiming(cluster.Get("timing"));
         var properties = options.ReadProperties(cluster.Get("properties"));
@@ -75,10 +75,10 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
             Topology = topology,
             Alerts = alerts,
         };
-        if (addressesNeeded) constraints.ReportConflicts(configuration);
+        if (isRealCluster) constraints.ReportConflicts(configuration);
         CheckDevicesAndZones(configuration, nodes, cluster.Mapping);
         var componentsReader = new ComponentsReader(values, configuration, extraComponents, mayLoadPlugins);
-        var arbitratedTickets = new TicketsText(values, configuration, addressesNeeded)
+        var arbitratedTickets = new TicketsText(values, configuration, isRealCluster)
             .Read(tickets, cluster.Mapping.ItemsOf("constraints"));
         var chosenComponents = componentsReader.Read(components);
         configuration = configuration with { Components = chosenComponents, ArbitratedTickets = arbitratedTickets };
@@ -88,7 +88,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
     }
 
     private int ReadRevision(YamlNode? node) =>
-        values.Number(node, "'revision'", otherwise: 0, least: 0, most: 1_000_000_000);
+        values.Number(node, "'revision'", otherwise: 0, min: 0, max: 1_000_000_000);
 
     private (IReadOnlyList<DeviceEntry> Devices, IReadOnlyList<FencingLevel> Topology) ReadFencing(
         MappingReader cluster, NodeNames names, ClusterProperties properties, QuorumOptions quorum,

@@ -86,14 +86,14 @@ internal sealed class ConstraintsReader(
             constraint.Get("loss-policy"), "'loss-policy'", "stop", ("stop", "stop"), ("demote", "demote"),
             ("freeze", "freeze"), ("fence", TicketConstraint.Fences));
         if (values.Scalar(node, "'ticket'") is not { } text) return;
-        var parts = SplitAtKeyword(text, "needs");
-        if (parts is not [_, [var ticket]])
+        var phrases = SplitAtKeyword(text, "needs");
+        if (phrases is not [_, [var ticket]])
         {
             _subjects.ReportInvalid(text, "write 'A needs TICKET', such as 'promoted db needs site-a'");
             return;
         }
 
-        foreach (var subject in _subjects.Read(text, parts[0], Subject.RoleWords))
+        foreach (var subject in _subjects.Read(text, phrases[0], Subject.RoleWords))
             _tickets.Add(new TicketConstraint(
                 $"{subject} needs {ticket}", ticket, subject.Id, subject.Role, lossPolicy, Sets: []));
     }
@@ -106,26 +106,26 @@ internal sealed class ConstraintsReader(
             ? values.Flag(flag, "'influence'", otherwise: true)
             : null;
         if (values.Scalar(node, "'colocation'") is not { } text) return;
-        var parts = SplitAtKeyword(text, "with");
-        if (parts.Length != 2)
+        var phrases = SplitAtKeyword(text, "with");
+        if (phrases.Length != 2)
         {
             _subjects.ReportInvalid(text, "write 'A with B', such as 'vip with promoted db'");
             return;
         }
 
         // In "A with B", A is the dependent, which is placed according to B, the primary.
-        var dependents = _subjects.ReadForRelation(text, parts[0], Subject.RoleWords);
-        var primaries = _subjects.ReadForRelation(text, parts[1], Subject.RoleWords);
+        var dependents = _subjects.ReadForRelation(text, phrases[0], Subject.RoleWords);
+        var primaries = _subjects.ReadForRelation(text, phrases[1], Subject.RoleWords);
         // A positive colocation with every instance of a globally unique clone would pull them all onto one node. With
         // a role, as in "promoted db", one subject represents the whole clone instead, which is allowed.
         var attractsToEachPrimary = score > 0 && primaries.Exists(each => each.RepresentedClone is null);
-        var primaryWords = parts[1];
+        var primaryWords = phrases[1];
         if (attractsToEachPrimary && _subjects.FindUniqueClone(primaryWords[^1]) is { } clone)
             _subjects.ReportInvalid(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
         foreach (var (index, dependent) in dependents.Index())
         {
             // If both sides name the same set, each resource is colocated with those listed before it.
-            var partners = IsSameSet(parts[0], parts[1]) ? primaries.Take(index) : primaries;
+            var partners = IsSameSet(phrases[0], phrases[1]) ? primaries.Take(index) : primaries;
             foreach (var primary in partners)
             {
                 if (dependent.Id == primary.Id)
@@ -151,24 +151,24 @@ internal sealed class ConstraintsReader(
             ("Mandatory", OrderKind.Mandatory), ("Optional", OrderKind.Optional), ("Serialize", OrderKind.Serialize));
         var isSymmetrical = values.Flag(
             constraint.Get("symmetrical"), "'symmetrical'", kind != OrderKind.Serialize);
-        var needsAll = values.Flag(constraint.Get("require-all"), "'require-all'", otherwise: true);
+        var requiresAllPredecessors = values.Flag(constraint.Get("require-all"), "'require-all'", otherwise: true);
         if (values.Scalar(node, "'order'") is not { } text) return;
-        var parts = SplitAtKeyword(text, "then");
-        if (parts.Length < 2)
+        var phrases = SplitAtKeyword(text, "then");
+        if (phrases.Length < 2)
         {
             _subjects.ReportInvalid(text, "write 'A then B', such as 'promote db then start vip'");
             return;
         }
 
         // The first step may be "a or b", or with an action, "promote a or promote b".
-        var hasAlternatives = parts[0] is [_, "or", _, ..] or [_, _, "or", _, ..];
-        if (!needsAll || hasAlternatives)
+        var hasAlternatives = phrases[0] is [_, "or", _, ..] or [_, _, "or", _, ..];
+        if (!requiresAllPredecessors || hasAlternatives)
         {
-            ReadOrderAfterAny(text, parts, kind, isSymmetrical);
+            ReadOrderAfterAny(text, phrases, kind, isSymmetrical);
             return;
         }
 
-        var steps = parts.Select(part => _subjects.ReadForRelation(text, part, Actions)).Where(set => set.Count > 0)
+        var steps = phrases.Select(part => _subjects.ReadForRelation(text, part, Actions)).Where(set => set.Count > 0)
             .ToList();
         // Order every resource of a step before every resource of the next step.
         foreach (var (earlier, later) in steps.Zip(steps.Skip(1)))
@@ -193,17 +193,17 @@ internal sealed class ConstraintsReader(
     /// Reads an order in which any one predecessor is enough: one of <c>a or b</c>, of a tag, or of the instances of a
     /// clone.
     /// </summary>
-    private void ReadOrderAfterAny(YamlScalar text, string[][] parts, OrderKind kind, bool isSymmetrical)
+    private void ReadOrderAfterAny(YamlScalar text, string[][] phrases, OrderKind kind, bool isSymmetrical)
     {
-        var alternatives = SplitAtKeyword(parts[0], "or")
+        var alternatives = SplitAtKeyword(phrases[0], "or")
             .SelectMany(words => _subjects.ReadForRelation(text, words, Actions)).ToList();
         var alternativeIds = alternatives.Select(first => first.Id).Distinct().ToList();
         if (alternatives.DistinctBy(ActionOf).Count() > 1)
             _subjects.ReportInvalid(text, "write the same action on each side of 'or', as in 'promote a or promote b'");
-        if (parts.Length > 2 || kind != OrderKind.Mandatory)
+        if (phrases.Length > 2 || kind != OrderKind.Mandatory)
             _subjects.ReportInvalid(text, "an order with 'or' or 'require-all: false' is Mandatory and has two steps");
         if (alternativeIds.Count == 0) return;
-        foreach (var then in _subjects.ReadForRelation(text, parts[1], Actions))
+        foreach (var then in _subjects.ReadForRelation(text, phrases[1], Actions))
         {
             // A resource waits for itself if it is one of the alternatives, or is the group of one.
             var group = groups.Find(then.Id);
@@ -232,11 +232,11 @@ internal sealed class ConstraintsReader(
     /// <summary>Splits the words at each occurrence of a keyword, such as "then", and drops the keyword.</summary>
     private static string[][] SplitAtKeyword(string[] words, string keyword)
     {
-        var parts = new List<List<string>> { new() };
+        var phrases = new List<List<string>> { new() };
         foreach (var each in words)
-            if (each == keyword) parts.Add([]);
-            else parts[^1].Add(each);
-        return [.. parts.Select(part => part.ToArray())];
+            if (each == keyword) phrases.Add([]);
+            else phrases[^1].Add(each);
+        return [.. phrases.Select(part => part.ToArray())];
     }
 
     /// <summary>Whether both sides have the same words, and name a tag or a template.</summary>

@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// Applies the settings that the agent <c>ocf:ocf:postgresql</c> implies for its resource, and rejects those that it
 /// cannot work with.
 /// </summary>
-internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes, YamlMapping resource)
+internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes, YamlMapping resourceYaml)
 {
     private static readonly TimeSpan MinStartTimeout = ElectionStallDetector.Timeout + CandidateRules.PromotionMargin;
 
@@ -25,7 +25,7 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
     /// Validates a group that contains a database. Returns the group with a score of minus infinity for each node that
     /// holds no copy, which bans it from those nodes. Any other group is returned unchanged.
     /// </summary>
-    public ResourceGroup Read(ResourceGroup group)
+    public ResourceGroup ValidateAndRestrictNodes(ResourceGroup group)
     {
         if (group.Members.FirstOrDefault(each => each.IsDatabase) is not { } database) return group;
         // A resource that is listed alone is stored as a group of one, with the resource's own id.
@@ -45,8 +45,8 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
             ReportError(
                 "start-timeout", $"the promotion of '{database.Id}' includes an election; give it a 'start-timeout' "
                 + $"of at least {TimeText.Write(MinStartTimeout)}");
-        var settings = DatabaseSettings.Read(DatabaseSettings.CreateParameterLookup(database), out var fault);
-        if (fault is var (faultyKey, message))
+        var settings = DatabaseSettings.Read(DatabaseSettings.CreateParameterLookup(database), out var error);
+        if (error is var (faultyKey, message))
             values.Diagnostics.Error(PlaceOf(faultyKey), Codes.Contradiction, message);
         foreach (var name in settings.NodeNames)
             if (nodes.Find(name, PlaceOf(DatabaseSettings.NodesKey)) is { } node && nodes.IsRemote(node))
@@ -70,10 +70,10 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
         return group with { Scores = scores };
     }
 
-    private YamlScalar? FindParameter(string key) => (resource.Find("params") as YamlMapping)?.Find(key) as YamlScalar;
+    private YamlScalar? FindParameter(string key) => (resourceYaml.Find("params") as YamlMapping)?.Find(key) as YamlScalar;
 
-    private Place PlaceOf(string parameter) => FindParameter(parameter)?.Place ?? resource.Place;
+    private Place PlaceOf(string parameter) => FindParameter(parameter)?.Place ?? resourceYaml.Place;
 
     private void ReportError(string key, string message) =>
-        values.Diagnostics.Error((resource.Find(key) ?? resource).Place, Codes.Contradiction, message);
+        values.Diagnostics.Error((resourceYaml.Find(key) ?? resourceYaml).Place, Codes.Contradiction, message);
 }

@@ -21,8 +21,8 @@ internal static class DeviceCheck
                     diagnostics.Warning(
                         key.Place, Codes.DeviceSetting, $"the parameter '{key.Value}' of '{id}' is ignored: {reason}");
             FencingLevel[] levels = [.. FindLevelsUsing(device, cluster)];
-            string[] nodes = [.. levels.Select(level => cluster.NameOf(level.Target)).Distinct()];
-            foreach (var warning in CheckPlugs(device, nodes).Concat(CheckLevels(device, levels, cluster)))
+            string[] nodeNames = [.. levels.Select(level => cluster.NameOf(level.Target)).Distinct()];
+            foreach (var warning in CheckPlugs(device, nodeNames).Concat(CheckLevels(device, levels, cluster)))
                 diagnostics.Warning(item.Place, Codes.DeviceSetting, $"'{id}' {warning}");
         }
     }
@@ -41,13 +41,13 @@ internal static class DeviceCheck
     /// plugs), from one fixed plug parameter, or else is the node's name. The caller puts the device's id before each
     /// warning.
     /// </summary>
-    private static IEnumerable<string> CheckPlugs(FencingDevice device, string[] nodes)
+    private static IEnumerable<string> CheckPlugs(FencingDevice device, string[] nodeNames)
     {
         var parameters = new FenceParameters(device);
-        var unmapped = Array.FindAll(nodes, node => parameters.MappedPlugOf(node) is null);
+        var unmapped = Array.FindAll(nodeNames, node => parameters.MappedPlugOf(node) is null);
         var unmappedNames = string.Join(", ", unmapped);
         var hasFixedPlug = parameters.FixedPlug is not null;
-        var isAnyNodeMapped = unmapped.Length < nodes.Length;
+        var isAnyNodeMapped = unmapped.Length < nodeNames.Length;
         if (!hasFixedPlug)
         {
             if (unmapped.Length > 0 && device.Parameters.Any(each => each.Key == HostMap.Parameter))
@@ -62,7 +62,7 @@ internal static class DeviceCheck
         else if (isAnyNodeMapped)
             yield return $"has both a plug and '{HostMap.Parameter}', and uses the "
                 + $"{(device.Targets.Count == 1 ? "plug" : "map")}; remove one of them";
-        if (nodes.Length > 1 && parameters.ForAgent.Any(each => each.Key == "nodename"))
+        if (nodeNames.Length > 1 && parameters.ForAgent.Any(each => each.Key == "nodename"))
             yield return "sends the same 'nodename' for several nodes; remove it, or limit 'targets' to one node";
     }
 
@@ -81,14 +81,14 @@ internal static class DeviceCheck
         if (claimsToCutPower && FencingScopes.Of(device.Agent) != FencingScope.Power)
             yield return
                 $"has 'cuts: power', but {device.Agent} leaves a node and its addresses running; remove 'cuts'";
-        if (levels.Select(WhyUnconfirmed).FirstOrDefault(reason => reason is not null) is { } refusal)
+        if (levels.Select(FindConfirmationObstacle).FirstOrDefault(reason => reason is not null) is { } refusal)
             yield return $"confirms no fencing: {refusal}";
 
         // Returns why the level could never confirm that its node is fenced, or null if it can. The reasons are:
         // - the agent refuses to switch the node off;
         // - the level relies on a watchdog that the node does not arm;
         // - the device is a heuristic, which only tests a condition, and the rest of the level is not enough.
-        string? WhyUnconfirmed(FencingLevel level) =>
+        string? FindConfirmationObstacle(FencingLevel level) =>
             agent.OffStep(level.IsSharedBy(device)).Refusal
             ?? cluster.WhyNoReset(level)
             ?? (device.IsHeuristic ? AgentScopes.ExplainInsufficientLevel(cluster, level) : null);

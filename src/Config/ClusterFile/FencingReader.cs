@@ -79,7 +79,7 @@ internal sealed class FencingReader(
         var delays = ReadDelays(device, "delay");
         var targetDelays = ReadDelays(device, "target-delay");
         var delayMax = values.Time(device.Get("delay-max"), "'delay-max'", TimeSpan.Zero, zeroAllowed: true);
-        var reboots = ReadReboots(device.Get("action"), agent, scope);
+        var reboots = ReadRebootAction(device.Get("action"), agent, scope);
         device.MarkUnsupported("on-takes");
         device.Finish(); // Reports any unknown keys.
         var index = _devices.Count;
@@ -98,12 +98,12 @@ internal sealed class FencingReader(
     }
 
     /// <summary>Reads <c>action</c>, and returns whether the device reboots a node instead of leaving it off.</summary>
-    private bool ReadReboots(YamlNode? node, string agent, FencingScope scope)
+    private bool ReadRebootAction(YamlNode? node, string agent, FencingScope scope)
     {
         var reboots = values.Word(node, "'action'", false, ("off", false), ("reboot", true));
-        var isSwitch = scope == FencingScope.Power
+        var isPowerSwitch = scope == FencingScope.Power
             && agent is not (FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent);
-        if (reboots && !isSwitch && node is not null)
+        if (reboots && !isPowerSwitch && node is not null)
             values.Diagnostics.Error(
                 node.Place, Codes.Contradiction, "only a power switch can reboot a node; remove 'action'");
         return reboots;
@@ -140,17 +140,17 @@ internal sealed class FencingReader(
     /// <summary>Warns if the watchdog could reset a node that is still waiting for the witness's vote.</summary>
     private void CheckWatchdogWithWitness(Place place, TimeSpan timeout, WitnessOptions witness)
     {
-        var needed = WatchdogTimes.GetMinimumWaitWithWitness(witness, timing);
-        if (timeout >= needed) return;
+        var minTimeout = WatchdogTimes.GetMinimumWaitWithWitness(witness, timing);
+        if (timeout >= minTimeout) return;
         // If the witness's own timeout determines the minimum, lowering that timeout helps too.
-        var alternative = needed == WatchdogTimes.GetMinimumWaitToOutlastWitness(witness, timing)
+        var alternative = minTimeout == WatchdogTimes.GetMinimumWaitToOutlastWitness(witness, timing)
             ? $", or lower that of the quorum '{(quorum.Disk is null ? "device" : "disk")}', which is "
                 + TimeText.Write(witness.Timeout)
             : "";
         values.Diagnostics.Warning(
             place, Codes.OutOfBounds,
             "this watchdog may reset both sides of a split before one has the vote; raise its 'timeout' to "
-            + TimeText.Write(needed) + alternative);
+            + TimeText.Write(minTimeout) + alternative);
     }
 
     private string ReadId(MappingReader device)

@@ -86,7 +86,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
     {
         var reader = new MappingReader(mapping, "'nodes'", values.Diagnostics);
         reader.Get("count"); // Marks the key as known.
-        var count = values.Number(countNode, "'count'", otherwise: 0, least: 1, NodeSet.Capacity);
+        var count = values.Number(countNode, "'count'", otherwise: 0, min: 1, NodeSet.Capacity);
         var pattern = "n{i}";
         if (values.Scalar(reader.Get("name"), "'name'") is { } nameTemplate)
         {
@@ -132,14 +132,14 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
     private NodeEntry ReadNode(YamlScalar name, MappingReader node, int position)
     {
         var number = values.Number(
-            node.Get("number"), "'number'", position % NodeSet.Capacity, least: 0, NodeSet.Capacity - 1);
+            node.Get("number"), "'number'", position % NodeSet.Capacity, min: 0, NodeSet.Capacity - 1);
         var isRemote = values.Flag(node.Get("remote"), "'remote'", otherwise: false);
-        var votes = values.Number(node.Get("votes"), "'votes'", isRemote ? 0 : 1, least: 0, most: 255);
+        var votes = values.Number(node.Get("votes"), "'votes'", isRemote ? 0 : 1, min: 0, max: 255);
         if (isRemote && votes > 0)
             values.Diagnostics.Error(
                 name.Place, Codes.Contradiction, $"the remote node '{name.Value}' cannot vote; remove 'votes'");
         var addresses = NetworksText.ReadAddresses(values, node.Get("address"), networks);
-        var port = values.Number(node.Get("port"), "'port'", NodeConfiguration.DefaultPort, least: 1, most: 65535);
+        var port = values.Number(node.Get("port"), "'port'", NodeConfiguration.DefaultPort, min: 1, max: 65535);
         var clock = ReadClock(node.Get("clock"));
         var utilization = UtilizationText.Read(values, node.Get("utilization"));
         var zone = ZoneCheck.Read(values, node.Get("zone"));

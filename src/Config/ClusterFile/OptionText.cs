@@ -48,7 +48,7 @@ internal static class OptionText
             NumberType(var min, var max) => values.Number(node, label, (int)fallback, min, max),
             // The model stores "no limit" as zero.
             LimitType when node is YamlScalar { Value: "INFINITY" } => 0,
-            LimitType => values.Number(node, label, (int)fallback, least: 0, Score.Infinity),
+            LimitType => values.Number(node, label, (int)fallback, min: 0, Score.Infinity),
             // Any duration other than the timeout of an action may be zero.
             DurationType duration =>
                 values.Time(node, label, (TimeSpan)fallback, zeroAllowed: duration.TimeoutActions is []),

@@ -116,11 +116,11 @@ internal sealed class OptionsReader(ValueReader values)
                 "'fence-loop-window'",
                 defaults.FenceLoopWindow,
                 zeroAllowed: true),
-            BatchLimit = ReadLimit(properties, "batch-limit", otherwise: 0, least: 0),
-            NodeActionLimit = ReadLimit(properties, "node-action-limit", defaults.NodeActionLimit, least: 1),
-            MigrationLimit = ReadLimit(properties, "migration-limit", otherwise: 0, least: 0),
+            BatchLimit = ReadLimit(properties, "batch-limit", defaultValue: 0, min: 0),
+            NodeActionLimit = ReadLimit(properties, "node-action-limit", defaults.NodeActionLimit, min: 1),
+            MigrationLimit = ReadLimit(properties, "migration-limit", defaultValue: 0, min: 0),
             ClientSessions = ReadLimit(
-                properties, "client-sessions", defaults.ClientSessions, least: 1, ClusterProperties.MaxClientSessions),
+                properties, "client-sessions", defaults.ClientSessions, min: 1, ClusterProperties.MaxClientSessions),
         };
         properties.MarkUnsupported("cluster-recheck-interval", "concurrent-fencing", "fencing-action");
         properties.Finish();
@@ -144,8 +144,8 @@ internal sealed class OptionsReader(ValueReader values)
     private TimeSpan ReadTimeOrZero(MappingReader properties, string key) =>
         values.Time(properties.Get(key), $"'{key}'", otherwise: default, zeroAllowed: true);
 
-    private int ReadLimit(MappingReader properties, string key, int otherwise, int least, int most = 1000) =>
-        values.Number(properties.Get(key), $"'{key}'", otherwise, least, most);
+    private int ReadLimit(MappingReader properties, string key, int defaultValue, int min, int max = 1000) =>
+        values.Number(properties.Get(key), $"'{key}'", defaultValue, min, max);
 
     private string[] ReadRouters(YamlNode? node)
     {
@@ -153,9 +153,9 @@ internal sealed class OptionsReader(ValueReader values)
         foreach (var each in values.List(node, "'routers'"))
         {
             if (values.Scalar(each, "a router")?.Value is not { } text) continue;
-            var fault = FindRouterError(text, routers);
-            if (fault is null) routers.Add(text);
-            else values.Diagnostics.Error(each.Place, Codes.BadCluster, fault);
+            var error = FindRouterError(text, routers);
+            if (error is null) routers.Add(text);
+            else values.Diagnostics.Error(each.Place, Codes.BadCluster, error);
         }
 
         return routers.Count == 0 ? [] : [.. routers];
@@ -184,13 +184,13 @@ internal sealed class OptionsReader(ValueReader values)
     /// although the strategy ignores it. The lambda is called with the key and the default of each property.
     /// </summary>
     private HealthScores ReadHealthScores(MappingReader properties, NodeHealthStrategy strategy) =>
-        HealthScores.Read((key, otherwise) =>
+        HealthScores.Read((key, defaultValue) =>
         {
             if (!strategy.Counts(key) && properties.Get(key) is { } scoreNode)
                 values.Diagnostics.Error(
                     scoreNode.Place, Codes.Contradiction,
                     $"'{key}' counts for nothing here; remove it, or write 'node-health-strategy: progressive'");
-            return ScoreText.Read(values, properties.Get(key), $"'{key}'", otherwise);
+            return ScoreText.Read(values, properties.Get(key), $"'{key}'", defaultValue);
         });
 
     private NoQuorumPolicy ReadNoQuorumPolicy(YamlNode? node, bool hasFencing)

@@ -4,8 +4,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>Reads the <c>quorum</c> section, and rejects combinations of rules that contradict each other.</summary>
 /// <param name="members">The nodes that are not remote.</param>
-/// <param name="isReal">False for a simulated cluster, whose arbiter needs no fingerprint.</param>
-internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> members, bool isReal)
+/// <param name="isRealCluster">False for a simulated cluster, whose arbiter needs no fingerprint.</param>
+internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> members, bool isRealCluster)
 {
     private const int MaxHeuristics = 32;
     private const int MaxCommandLength = 1000;
@@ -69,7 +69,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     /// Returns whether a rule is enabled. Reports an error if the rule's parameter is given without the rule, because
     /// it would have no effect.
     /// </summary>
-    private bool ReadRuleSwitch(MappingReader quorum, string rule, string parameter, out YamlNode? parameterNode)
+    private bool ReadIsRuleEnabled(MappingReader quorum, string rule, string parameter, out YamlNode? parameterNode)
     {
         var isOn = values.Flag(quorum.Get(rule), $"'{rule}'", otherwise: false);
         parameterNode = quorum.Get(parameter);
@@ -82,14 +82,14 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
     private AutoTieBreakerOptions? ReadAutoTieBreaker(MappingReader quorum)
     {
         const string Key = "auto-tie-breaker-node";
-        if (!ReadRuleSwitch(quorum, "auto-tie-breaker", Key, out var parameterNode)) return null;
+        if (!ReadIsRuleEnabled(quorum, "auto-tie-breaker", Key, out var parameterNode)) return null;
         if (parameterNode is null) return AutoTieBreakerOptions.Lowest;
         var items = ReadOneOrMore(parameterNode, Key, members.Count);
         return new AutoTieBreakerOptions([.. items.Select(each => ReadTieBreaker(each, Key, items.Count == 1))]);
     }
 
     private LastManStandingOptions? ReadLastManStanding(MappingReader quorum) =>
-        ReadRuleSwitch(quorum, "last-man-standing", "last-man-standing-window", out _)
+        ReadIsRuleEnabled(quorum, "last-man-standing", "last-man-standing-window", out _)
             ? new(ReadTime(quorum, "last-man-standing-window", LastManStandingOptions.Default.Window))
             : null;
 
@@ -100,7 +100,7 @@ internal sealed class QuorumReader(ValueReader values, IReadOnlyList<NodeEntry> 
         var algorithm = values.Word(
             device.Get("algorithm"), "'algorithm'", DeviceAlgorithm.FfSplit,
             ("ffsplit", DeviceAlgorithm.FfSplit), ("lms", DeviceAlgorithm.Lms));
-        return ReadWitness(device, new QuorumDeviceOptions(ArbiterText.Read(values, device, isReal), algorithm));
+        return ReadWitness(device, new QuorumDeviceOptions(ArbiterText.Read(values, device, isRealCluster), algorithm));
     }
 
     private QuorumDiskOptions? ReadDisk(YamlNode? node)

@@ -50,9 +50,9 @@ internal sealed class ResourcesReader(
         var membersNode = reader.Get("group");
         var scores = ReadScores(reader, id);
         var cloneNode = reader.Get("clone");
-        var isUnique = cloneNode is YamlMapping options && options.FlagOf("globally-unique") == true;
+        var isGloballyUnique = cloneNode is YamlMapping options && options.FlagOf("globally-unique") == true;
         // The options of a globally unique clone are read later, by AddGroup.
-        var clone = isUnique ? null : CloneReader.Read(values, cloneNode, label, nodes.Count);
+        var clone = isGloballyUnique ? null : CloneReader.Read(values, cloneNode, label, nodes.Count);
         // Reserve 'ID-clone', which is the clone's name in the scheduler and its reports.
         if (cloneNode is not null && !_ids.Add($"{id}-clone"))
             values.Diagnostics.Error(
@@ -66,7 +66,7 @@ internal sealed class ResourcesReader(
         var group = ResourceOptions.Group.Read(
             values, meta, ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness });
         // The item's meta also has options for single resources, which the members of a group inherit.
-        var inherited = FinishMeta(meta, ResourceOptions.GetDefaultsForAgent(reader.Mapping.TextOf("agent")));
+        var inherited = ReadRemainingMeta(meta, ResourceOptions.GetDefaultsForAgent(reader.Mapping.TextOf("agent")));
         if (membersNode is null)
         {
             resources.Add(ReadPrimitive(reader, id, inherited));
@@ -89,11 +89,11 @@ internal sealed class ResourcesReader(
         reader.Finish();
         if (clone is not null) resources = resources.ConvertAll(resource => resource with { CloneOptions = clone });
         group = group with { Index = _groups.Count, Id = id, Members = resources, Scores = scores };
-        AddGroup(reader, isUnique, new DatabaseResourceReader(values, nodes, reader.Mapping).Read(group));
+        AddGroup(reader, isGloballyUnique, new DatabaseResourceReader(values, nodes, reader.Mapping).ValidateAndRestrictNodes(group));
     }
 
     /// <summary>Adds the group. A globally unique clone or a bundle is added as one group for each instance.</summary>
-    private void AddGroup(MappingReader reader, bool isUnique, ResourceGroup group)
+    private void AddGroup(MappingReader reader, bool isGloballyUnique, ResourceGroup group)
     {
         var label = $"resource '{group.Id}'";
         var bundle = reader.Get("bundle");
@@ -102,11 +102,11 @@ internal sealed class ResourcesReader(
             values.Diagnostics.Error(
                 bundle.Place, Codes.Contradiction, "a bundle has its resources under 'group', and has no 'clone'");
         // The result is null if the item is neither a globally unique clone nor a bundle.
-        var unique = isUnique
+        var uniqueCloneOrBundle = isGloballyUnique
             ? UniqueCloneText.ReadClone(values, reader.Get("clone"), label, group, nodes.Count)
             : UniqueCloneText.ReadBundle(values, bundle, label, group);
-        if (unique is null || group.Members.Count == 0) _groups.Add(group);
-        else AddInstances(unique, reader.Mapping.Place);
+        if (uniqueCloneOrBundle is null || group.Members.Count == 0) _groups.Add(group);
+        else AddInstances(uniqueCloneOrBundle, reader.Mapping.Place);
         // Check the group that was just added. For a clone or bundle that is the last instance, and all are alike.
         if (!_groups[^1].IsPromotable && group.Members.Any(each => each.OnFail.Monitor == OnFail.Demote))
             values.Diagnostics.Error(
@@ -156,14 +156,14 @@ internal sealed class ResourcesReader(
                     Codes.Contradiction,
                     $"'{key}' concerns a whole group; write it in the meta of the group");
         var withMemberOptions = ResourceOptions.Member.Read(values, meta, inherited);
-        var resource = ReadPrimitive(reader, id, FinishMeta(meta, withMemberOptions));
+        var resource = ReadPrimitive(reader, id, ReadRemainingMeta(meta, withMemberOptions));
         reader.MarkUnsupported("clone", "with", "start-after", "group", "prefer", "avoid");
         reader.Finish();
         return resource;
     }
 
     /// <summary>Reads the meta attributes that every primitive has, and rejects any remaining keys.</summary>
-    private Resource FinishMeta(MappingReader? meta, Resource resource)
+    private Resource ReadRemainingMeta(MappingReader? meta, Resource resource)
     {
         resource = ResourceOptions.Meta.Read(values, meta, resource);
         // RestartsWithoutLimit means that a system service has an explicitly unlimited 'migration-threshold'. The agent

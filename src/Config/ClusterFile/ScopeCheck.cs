@@ -33,7 +33,7 @@ internal static class ScopeCheck
         foreach (var node in cluster.AllNodes)
         foreach (var level in cluster.LevelsOf(node))
         {
-            var uncovered = cluster.Resources.ExceptBy(level.Devices.SelectMany(CoveredBy), each => each.Index);
+            var uncovered = cluster.Resources.ExceptBy(level.Devices.SelectMany(GetCoveredResources), each => each.Index);
             // A resource that may run on all nodes at once, and has no promoted role, needs no isolation.
             var atRisk = uncovered.Where(each => each.MaxActive < cluster.AllNodes.Count || each.IsPromotable);
             foreach (var resource in atRisk)
@@ -43,7 +43,7 @@ internal static class ScopeCheck
 
         // Returns the indexes of the resources that the device isolates. This equals device.Covers, but is faster for
         // a device that lists thousands of resources: the list is looked up in a hash set, and Covers checks the rest.
-        IEnumerable<int> CoveredBy(FencingDevice device)
+        IEnumerable<int> GetCoveredResources(FencingDevice device)
         {
             var listed = device.Resources.ToHashSet();
             var deviceWithoutList = device with { Resources = [] };

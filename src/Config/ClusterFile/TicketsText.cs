@@ -13,7 +13,7 @@ namespace Ocf.Scenarios;
 /// holder must stop its resources. A <see cref="TicketBinding"/> is a resource that needs such a ticket.
 /// </remarks>
 /// <param name="cluster">The configuration, complete except for its arbitrated tickets.</param>
-internal sealed class TicketsText(ValueReader values, ClusterConfiguration cluster, bool addressesNeeded)
+internal sealed class TicketsText(ValueReader values, ClusterConfiguration cluster, bool isRealCluster)
 {
     public static YamlSequence? Write(IReadOnlyList<ArbitratedTicket> tickets) =>
         tickets.Count == 0 ? null : new YamlSequence(Place: default, [.. tickets.Select(WriteTicket)]);
@@ -121,7 +121,7 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         foreach (var item in items)
         {
             if (values.Mapping(item, "an arbiter") is not { } mapping) continue;
-            var arbiter = ArbiterText.Read(values, mapping, addressesNeeded);
+            var arbiter = ArbiterText.Read(values, mapping, isRealCluster);
             mapping.Finish();
             if (arbiters.Exists(each => IsSameArbiter(each, arbiter)))
                 ReportError(item, Codes.DuplicateName, "this arbiter is listed already, and would count twice");
@@ -187,10 +187,10 @@ internal sealed class TicketsText(ValueReader values, ClusterConfiguration clust
         // other resource of this ticket. SkipDependents drops a dependent only if it comes later in the list than the
         // resource that it depends on, so it is run in both directions.
         var filteredForward = SkipDependents(bindings, cluster);
-        var chainHeads = SkipDependents(filteredForward.Reverse(), cluster).Reverse();
-        var slowest = chainHeads.MaxBy(each => GetMaxStopTime(each, cluster));
-        var stop = slowest is null ? TimeSpan.Zero : GetMaxStopTime(slowest, cluster);
-        return (ticket.GetRestartGrace(cluster.Timing) + stop, slowest);
+        var independentBindings = SkipDependents(filteredForward.Reverse(), cluster).Reverse();
+        var slowest = independentBindings.MaxBy(each => GetMaxStopTime(each, cluster));
+        var stopTime = slowest is null ? TimeSpan.Zero : GetMaxStopTime(slowest, cluster);
+        return (ticket.GetRestartGrace(cluster.Timing) + stopTime, slowest);
     }
 
     /// <summary>Returns the bindings whose resources do not depend on the resource of an earlier binding.</summary>

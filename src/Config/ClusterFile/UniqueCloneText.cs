@@ -48,13 +48,13 @@ public static class UniqueCloneText
     {
         if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
         clone.Get("globally-unique"); // Marks the key as known, so that Finish does not report it.
-        var max = values.Number(clone.Get("clone-max"), "'clone-max'", nodeCount, least: 1, UniqueClone.MostInstances);
+        var max = values.Number(clone.Get("clone-max"), "'clone-max'", nodeCount, min: 1, UniqueClone.MostInstances);
         var nodeMax = values.Number(
-            clone.Get("clone-node-max"), "'clone-node-max'", otherwise: 1, least: 1, UniqueClone.MostInstances);
+            clone.Get("clone-node-max"), "'clone-node-max'", otherwise: 1, min: 1, UniqueClone.MostInstances);
         var isOrdered = values.Flag(clone.Get("ordered"), "'ordered'", otherwise: false);
         var promotedMax = CloneReader.ReadPromotedMax(values, clone, where, max);
         var promotedNodeMax = values.Number(
-            clone.Get("promoted-node-max"), "'promoted-node-max'", otherwise: 1, least: 1, nodeMax);
+            clone.Get("promoted-node-max"), "'promoted-node-max'", otherwise: 1, min: 1, nodeMax);
         foreach (var key in (string[])["notify", "interleave", "clone-min"])
             if (clone.Get(key) is { } unsupported and not YamlScalar { Flag: false })
                 values.Diagnostics.Error(
@@ -71,9 +71,9 @@ public static class UniqueCloneText
     {
         if (values.Mapping(node, $"'bundle' of {where}") is not { } bundle) return null;
         var max = values.Number(
-            bundle.Get("replicas"), "'replicas'", otherwise: 1, least: 1, UniqueClone.MostInstances);
+            bundle.Get("replicas"), "'replicas'", otherwise: 1, min: 1, UniqueClone.MostInstances);
         var nodeMax = values.Number(
-            bundle.Get("replicas-per-host"), "'replicas-per-host'", otherwise: 1, least: 1, UniqueClone.MostInstances);
+            bundle.Get("replicas-per-host"), "'replicas-per-host'", otherwise: 1, min: 1, UniqueClone.MostInstances);
         var network = new List<KeyValuePair<string, string>>();
         if (values.Mapping(bundle.Get("network"), "'network'") is { } networkSection)
         {

@@ -13,7 +13,7 @@ internal static class UtilizationText
         {
             if (Names.Check(key.Value, "name of a capacity") is { } nameError)
                 values.Diagnostics.Error(key.Place, Codes.BadName, nameError);
-            var amount = values.Number(value, $"'{key.Value}'", otherwise: 0, least: 0, MaxAmount);
+            var amount = values.Number(value, $"'{key.Value}'", otherwise: 0, min: 0, MaxAmount);
             amounts.Add(KeyValuePair.Create(key.Value, amount));
         }
 

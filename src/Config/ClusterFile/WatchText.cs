@@ -21,14 +21,14 @@ internal static class WatchText
     {
         if (values.Mapping(node, $"'watch' of resource '{resource.Id}'") is not { } section) return resource;
         var failures = values.Number(
-            section.Get("failures"), "'failures'", otherwise: 1, least: 1, WatchOptions.MaxWindow);
+            section.Get("failures"), "'failures'", otherwise: 1, min: 1, WatchOptions.MaxWindow);
         var watch = ResourceOptions.Watch.Read(values, section, WatchOptions.None) with
         {
             Monitors = [.. ReadMonitors(values, section.Get("monitors"), resource.MonitorTimeout)],
             // The resource counts as failed after 'failures' failed checks out of the last 'out-of'.
             Failures = failures,
             Window = values.Number(
-                section.Get("out-of"), "'out-of'", otherwise: failures, least: failures, WatchOptions.MaxWindow),
+                section.Get("out-of"), "'out-of'", otherwise: failures, min: failures, WatchOptions.MaxWindow),
         };
         // The default of 'reports' depends on the heartbeat timeout, so it can be applied only now.
         if (section.Get("reports") is null) watch = watch with { TakesReports = GetDefaults(watch).TakesReports };
@@ -67,7 +67,7 @@ internal static class WatchText
             yield return new RecurringMonitor(
                 values.Time(monitor.Require("interval"), "'interval'", TimeSpan.Zero),
                 values.Time(monitor.Get("timeout"), "'timeout'", timeout),
-                values.Number(monitor.Get("depth"), "'depth'", otherwise: 0, least: 0, MaxDepth),
+                values.Number(monitor.Get("depth"), "'depth'", otherwise: 0, min: 0, MaxDepth),
                 values.Word(monitor.Get("role"), "'role'", MonitorRole.Started, Roles));
             monitor.Finish();
         }

@@ -37,8 +37,8 @@ internal static class ZoneCheck
         if (zones.Count > 0)
         {
             foreach (var node in nodes)
-                if (FindZoneError(node, zones) is { } fault)
-                    diagnostics.Error(node.Place, Codes.BadCluster, fault);
+                if (FindZoneError(node, zones) is { } error)
+                    diagnostics.Error(node.Place, Codes.BadCluster, error);
         }
 
         if (zones.Count > ZoneTree.MaxZones)
@@ -73,10 +73,10 @@ internal static class ZoneCheck
         {
             var id = IdInFile(group);
             var errors = FindScopeErrors(group, cluster, zones).Concat(conflictsById[id]);
-            if (errors.FirstOrDefault() is not { } fault) continue;
+            if (errors.FirstOrDefault() is not { } error) continue;
             var resource = entriesById[id].FirstOrDefault();
-            var scope = (resource?.Find("meta") as YamlMapping)?.Find("quorum-scope") ?? resource ?? file;
-            diagnostics.Error(scope.Place, Codes.Contradiction, $"'quorum-scope' of '{id}' {fault}");
+            var scopeYaml = (resource?.Find("meta") as YamlMapping)?.Find("quorum-scope") ?? resource ?? file;
+            diagnostics.Error(scopeYaml.Place, Codes.Contradiction, $"'quorum-scope' of '{id}' {error}");
         }
 
         static string IdInFile(ResourceGroup group) => group.Instance?.Owner.Id ?? group.Id;

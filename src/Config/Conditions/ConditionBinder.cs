@@ -13,7 +13,7 @@ internal sealed class ConditionBinder
     private readonly ConditionNames _names;
 
     /// <summary>Whether <c>$node</c> may be used, which is the current node of a <c>rolling</c> step.</summary>
-    private readonly bool _loopNodeAllowed;
+    private readonly bool _isLoopNodeAllowed;
 
     /// <summary>The words, such as <c>dc</c>, and the functions, such as <c>active</c>, that may be used.</summary>
     private readonly KnownFacts _facts;
@@ -22,15 +22,15 @@ internal sealed class ConditionBinder
     {
         _text = text;
         _names = names;
-        _loopNodeAllowed = loopNodeAllowed;
+        _isLoopNodeAllowed = loopNodeAllowed;
         _facts = names.Facts;
     }
 
     /// <summary>Reads a condition. On an error, reports it at its position in the text and returns null.</summary>
     public static Condition? Read(
-        ValueReader values, YamlNode? node, string where, ConditionNames names, bool loopNodeAllowed = false)
+        ValueReader values, YamlNode? node, string label, ConditionNames names, bool loopNodeAllowed = false)
     {
-        if (values.Scalar(node, where) is not { } scalar) return null;
+        if (values.Scalar(node, label) is not { } scalar) return null;
         try
         {
             return Bind(scalar.Value, scalar.Place, names, loopNodeAllowed);
@@ -125,7 +125,7 @@ internal sealed class ConditionBinder
         if (syntax.Name == "all") return new ConstantNodes(_names.AllNodes);
         if (syntax.Name != "$node")
             return _names.FindNode(syntax.Name) is { } node ? new ConstantNodes(NodeSet.Of(node)) : null;
-        if (!_loopNodeAllowed)
+        if (!_isLoopNodeAllowed)
             throw CreateError(
                 syntax, Codes.UnknownNode, "'$node' means something only inside the 'each' of a 'rolling' step");
         return new LoopNodeNode();

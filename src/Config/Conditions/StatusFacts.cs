@@ -22,11 +22,11 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
     public IReadOnlyList<Fact> All =>
     [
         DefineNodeCount("impaired", node => _cluster.ReadGauge(PeerReporter.ImpairedLinks, node)),
-        Fact.Of("members", UsageOf("members"), _ => _cluster.Members),
-        Fact.OfNode("members", UsageOf("members("), (_, node) => _cluster.GetMembersSeenBy(node)),
+        Fact.Of("members", GetHelpText("members"), _ => _cluster.Members),
+        Fact.OfNode("members", GetHelpText("members("), (_, node) => _cluster.GetMembersSeenBy(node)),
         DefineNodePredicate("member", node => _cluster.Members?.Contains(node)),
         DefineNodeCount("level", _cluster.GetProtocolLevel),
-        Fact.Of("dc", UsageOf("dc"), _ => _cluster.Coordinator),
+        Fact.Of("dc", GetHelpText("dc"), _ => _cluster.Coordinator),
         DefineNodePredicate("quorate", _cluster.IsQuorate),
         DefineNodeCount("group_members", node => _cluster.ReadGauge(GroupMessaging.MembersGauge, node)),
         DefineNodeCount("revision", node => _cluster.ReadGauge(ReplicatedState.RevisionGauge, node)),
@@ -38,14 +38,14 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
         DefineNodePredicate("fenced", _cluster.IsFenced),
         DefineNodePredicate("has_storage", _cluster.HasStorage),
         DefineResourceCount("active", indices => Resources.GetActiveNodes(indices).Count),
-        Fact.OfResources("running", UsageOf("running("), (_, indices) => Resources.AreRunning(indices)),
+        Fact.OfResources("running", GetHelpText("running("), (_, indices) => Resources.AreRunning(indices)),
         DefineResourceNodes("owner", Resources.GetActiveNodes),
         DefineResourceCount("promoted", indices => Resources.GetPromotedNodes(indices).Count),
         DefineResourceNodes("primary", Resources.GetPromotedNodes),
         DefineResourceCount("failcount", Resources.GetFailCount),
         FindLiveFact("active_on(").WithImplementation(CreateActiveOnNode),
         DefineNodePredicate("standby", _cluster.IsStandby),
-        Fact.Of("stable", UsageOf("stable"), _ => _cluster.IsStable),
+        Fact.Of("stable", GetHelpText("stable"), _ => _cluster.IsStable),
         DefineNodeCount("awaited", _cluster.CountAwaitedClients),
     ];
 
@@ -55,7 +55,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
     /// Evaluates a condition. Returns true, false or null for unknown, together with the values of its parts.
     /// </summary>
     /// <exception cref="FormatException">The condition cannot be read.</exception>
-    public (bool? Holds, string Explanation) Judge(string condition) =>
+    public (bool? Holds, string Explanation) EvaluateCondition(string condition) =>
         Condition.Of(condition, BuildConfiguration(snapshot.Status), All).Evaluate();
 
     /// <summary>Implements <c>active_on(nodes)</c> and <c>active_on(nodes, resource)</c>.</summary>
@@ -66,7 +66,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
     }
 
     private static Fact DefineNodePredicate(string name, Func<NodeId, bool?> evaluate) =>
-        Fact.OfNode(name, UsageOf($"{name}("), (_, node) => evaluate(node));
+        Fact.OfNode(name, GetHelpText($"{name}("), (_, node) => evaluate(node));
 
     private static Fact DefineNodeCount(string name, Func<NodeId, int?> evaluate) =>
         FindLiveFact($"{name}(").WithImplementation(
@@ -81,7 +81,7 @@ internal sealed class StatusFacts(ClusterSnapshot snapshot)
         FindLiveFact($"{name}(")
             .WithImplementation((arguments, text) => new BoundedNodes(evaluate(arguments[0].Indices)) { Text = text });
 
-    private static string UsageOf(string key) => FindLiveFact(key).Usage;
+    private static string GetHelpText(string key) => FindLiveFact(key).Usage;
 
     /// <summary>
     /// Finds a fact of <see cref="LiveFacts"/>. A word and a function may have the same name, as <c>members</c> does.

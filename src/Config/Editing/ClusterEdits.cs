@@ -44,7 +44,7 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
         {
             if (values.Mapping(root, "the cluster") is not { } mapping) return null;
             var reader = new ClusterReader(values, extraComponents: []);
-            return reader.Read(mapping, cluster.Name, addressesNeeded: false)?.Configuration;
+            return reader.Read(mapping, cluster.Name, isRealCluster: false)?.Configuration;
         });
         if (result.Value is not { } next)
         {

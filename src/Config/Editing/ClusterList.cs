@@ -12,12 +12,12 @@ public static class ClusterList
 {
     /// <summary>Returns the file's constraints, such as <c>colocation vip with promoted db score=100</c>.</summary>
     public static IReadOnlyList<string> ConstraintsOf(string text) =>
-        Read(text) is { } file ? [.. ConstraintTree.Describe(file)] : [];
+        TryParseMapping(text) is { } file ? [.. ConstraintTree.Describe(file)] : [];
 
     /// <summary>Returns every cluster property of the schema, with its value in the file or else its default.</summary>
     public static IReadOnlyList<PropertyValue> PropertiesOf(string text)
     {
-        var writtenProperties = Read(text)?.Find("properties") as YamlMapping;
+        var writtenProperties = TryParseMapping(text)?.Find("properties") as YamlMapping;
         using var schema = JsonDocument.Parse(EmbeddedFile.Schema);
         var properties = new List<PropertyValue>();
         foreach (var property in FindPropertyDefinitions(schema.RootElement).EnumerateObject())
@@ -46,7 +46,7 @@ public static class ClusterList
     }
 
     /// <summary>Converts the file to JSON. Returns an empty string if the text is not a YAML mapping.</summary>
-    public static string AsJson(string text) => Read(text) is { } file ? $"{YamlJson.ToJson(file)}" : "";
+    public static string AsJson(string text) => TryParseMapping(text) is { } file ? $"{YamlJson.ToJson(file)}" : "";
 
     /// <summary>
     /// Returns the file with the values under <c>params</c> replaced and without comments, or null if it is not a
@@ -54,7 +54,7 @@ public static class ClusterList
     /// </summary>
     /// <param name="replace">Returns the new value for the name and value of a parameter.</param>
     public static string? WithParameters(string text, Func<string, string, string> replace) =>
-        Read(text) is { } file ? YamlWriter.Write(WithParameters(file, replace)) : null;
+        TryParseMapping(text) is { } file ? YamlWriter.Write(WithParameters(file, replace)) : null;
 
     /// <summary>Passes every value that may be a secret through <paramref name="replace"/>, to mask it.</summary>
     internal static YamlMapping WithParameters(YamlMapping file, Func<string, string, string> replace)
@@ -97,7 +97,7 @@ public static class ClusterList
         .GetProperty("cluster").GetProperty("properties").GetProperty("properties").GetProperty("properties");
 
     /// <summary>Parses YAML and ignores its errors. Returns null if the text is not a mapping.</summary>
-    internal static YamlMapping? Read(string text)
+    internal static YamlMapping? TryParseMapping(string text)
     {
         var source = new SourceText(fileName: "", text);
         return YamlTree.Read(source, new Diagnostics(source)) as YamlMapping;

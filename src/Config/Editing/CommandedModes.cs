@@ -27,10 +27,10 @@ internal static class CommandedModes
     /// Returns a new file with each mode added that a command has switched on in the running file, unless the new file
     /// sets or marks that mode itself.
     /// </summary>
-    public static string PreserveModes(string running, string file)
+    public static string PreserveModes(string runningFile, string file)
     {
-        var unmarkedModes = FindMarkedModes(running).Except(FindMarkedModes(file));
-        var omittedModes = unmarkedModes.Where(mode => ReadMode(mode, running) == true && ReadMode(mode, file) is null);
+        var unmarkedModes = FindMarkedModes(runningFile).Except(FindMarkedModes(file));
+        var omittedModes = unmarkedModes.Where(mode => ReadMode(mode, runningFile) == true && ReadMode(mode, file) is null);
         return omittedModes.Aggregate(file, (text, mode) => WithMarker(WithMode(text, mode, true), mode));
     }
 
@@ -38,33 +38,33 @@ internal static class CommandedModes
     /// Adjusts an earlier revision for a rollback, so that it neither ends a mode that a command has set nor brings one
     /// back.
     /// </summary>
-    public static string PreserveModesInRollback(string running, string earlier)
+    public static string PreserveModesInRollback(string runningFile, string earlierFile)
     {
-        foreach (var mode in FindMarkedModes(running).Union(FindMarkedModes(earlier)).ToArray())
+        foreach (var mode in FindMarkedModes(runningFile).Union(FindMarkedModes(earlierFile)).ToArray())
         {
-            earlier = WithMode(earlier, mode, ReadMode(mode, running));
-            earlier = WithoutMarker(earlier, mode);
-            if (FindMarkedModes(running).Contains(mode)) earlier = WithMarker(earlier, mode);
+            earlierFile = WithMode(earlierFile, mode, ReadMode(mode, runningFile));
+            earlierFile = WithoutMarker(earlierFile, mode);
+            if (FindMarkedModes(runningFile).Contains(mode)) earlierFile = WithMarker(earlierFile, mode);
         }
 
-        return earlier;
+        return earlierFile;
     }
 
     /// <summary>
     /// Copies the running file's markers to a new file. <see cref="PreserveModes"/> then carries no mode over, so the
     /// new file overrides the modes that commands have set.
     /// </summary>
-    public static string OverrideModes(string running, string file) =>
-        FindMarkedModes(running).Aggregate(file, WithMarker);
+    public static string OverrideModes(string runningFile, string file) =>
+        FindMarkedModes(runningFile).Aggregate(file, WithMarker);
 
     /// <summary>The modes that are on in only one of two files, with their state in the first.</summary>
-    public static IEnumerable<(string Mode, bool IsOn)> Differences(string file, string other) =>
+    public static IEnumerable<(string Mode, bool IsOn)> FindDifferingModes(string file, string other) =>
         from mode in Modes
         let isOn = ReadMode(mode, file) == true
         where isOn != (ReadMode(mode, other) == true)
         select (mode, isOn);
 
-    public static string CommandToEnd(string mode) =>
+    public static string GetCommandToEndMode(string mode) =>
         mode == "fencing-disarmed" ? "ocf fence arm" : $"ocf property set {mode}=false";
 
     /// <summary>Removes the markers of modes that are back at their defaults.</summary>

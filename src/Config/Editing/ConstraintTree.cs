@@ -23,7 +23,7 @@ internal static class ConstraintTree
     {
         foreach (var resource in file.ItemsOf("resources").OfType<YamlMapping>())
             foreach (var verb in (string[])[Prefers, Avoids])
-                if (resource.Find(KeyOf(verb)) is YamlMapping { Entries.Count: > 0 } scores)
+                if (resource.Find(GetKeyForVerb(verb)) is YamlMapping { Entries.Count: > 0 } scores)
                     yield return $"location {resource.TextOf("id")} {verb} {FormatOptions(scores.Entries)}";
         foreach (var constraint in file.ItemsOf(Constraints).OfType<YamlMapping>())
         {
@@ -36,7 +36,7 @@ internal static class ConstraintTree
     public static IEnumerable<string> DescribeInvolving(YamlMapping file, string[] ids)
     {
         var matching = file.ItemsOf(Constraints).OfType<YamlMapping>()
-            .Where(each => ParseSubjects(each).Any(subject => NamesAny(subject, ids)));
+            .Where(each => ParseSubjects(each).Any(subject => MentionsAnyId(subject, ids)));
         // Without the resources, Describe does not list the nodes that they prefer or avoid.
         return Describe(file.Put("resources", null).PutItems(Constraints, [.. matching]));
     }
@@ -91,7 +91,7 @@ internal static class ConstraintTree
         {
             if (item is not YamlMapping constraint) continue;
             var subjects = ParseSubjects(constraint);
-            if (!subjects.Any(each => NamesAny(each, deletedIds)))
+            if (!subjects.Any(each => MentionsAnyId(each, deletedIds)))
             {
                 remaining.Add(item);
             }
@@ -123,8 +123,8 @@ internal static class ConstraintTree
     /// <summary>
     /// Renames resources in all constraints. A node, ticket or attribute of the same name is left alone.
     /// </summary>
-    /// <param name="ids">Maps each old id to the new one.</param>
-    public static YamlMapping WithRenamedResources(YamlMapping file, Dictionary<string, string> ids)
+    /// <param name="newIdByOldId">Maps each old id to the new one.</param>
+    public static YamlMapping WithRenamedResources(YamlMapping file, Dictionary<string, string> newIdByOldId)
     {
         YamlNode[] items =
             [.. file.ItemsOf(Constraints).Select(item => item is YamlMapping each ? Rename(each) : item)];
@@ -134,12 +134,12 @@ internal static class ConstraintTree
         {
             var words = FormatName(constraint).Split(' ');
             // Word 0 is the kind, and is skipped.
-            for (var i = 1; i < words.Length && !EndsSubjects(words[i]); i++)
+            for (var i = 1; i < words.Length && !IsEndOfSubjects(words[i]); i++)
             {
                 // An id is the last word before a keyword or the end. An earlier word is a role or an action.
                 var next = words.ElementAtOrDefault(i + 1);
-                var isResourceId = (next is null or "with" or "then" or "or") || EndsSubjects(next);
-                if (isResourceId) words[i] = ids.GetValueOrDefault(words[i], words[i]);
+                var isResourceId = (next is null or "with" or "then" or "or") || IsEndOfSubjects(next);
+                if (isResourceId) words[i] = newIdByOldId.GetValueOrDefault(words[i], words[i]);
             }
 
             return string.Join(' ', words) == FormatName(constraint)
@@ -149,11 +149,11 @@ internal static class ConstraintTree
     }
 
     /// <summary>Returns whether a subject is one of these ids, or has one among its alternatives (a or b).</summary>
-    private static bool NamesAny(string[] subject, string[] ids) =>
+    private static bool MentionsAnyId(string[] subject, string[] ids) =>
         ids.Contains(subject[^1]) || (subject.Contains("or") && subject.Any(ids.Contains));
 
     /// <summary>Whether the word ends the resources of a sentence, and begins a rule, a node or a ticket.</summary>
-    private static bool EndsSubjects(string? word) => word is "if" or "on" or "needs";
+    private static bool IsEndOfSubjects(string? word) => word is "if" or "on" or "needs";
 
     /// <summary>
     /// Splits a constraint into its subjects. A subject is the words that name one resource, such as
@@ -164,7 +164,7 @@ internal static class ConstraintTree
         var subjects = new List<List<string>> { new() };
         foreach (var word in FormatName(constraint).Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1))
         {
-            if (EndsSubjects(word)) break;
+            if (IsEndOfSubjects(word)) break;
             if (word is "with" or "then") subjects.Add([]);
             else subjects[^1].Add(word);
         }
@@ -179,7 +179,7 @@ internal static class ConstraintTree
     private static EditFault? SetNodeScores(ref YamlMapping file, string id, string verb, string[] nodes)
     {
         if (nodes.Length == 0) return EditFault.Misread($"name a node, such as 'location {id} {verb} alice=100'");
-        var key = KeyOf(verb);
+        var key = GetKeyForVerb(verb);
         // The last node that was to be removed but has no entry; empty if there is none.
         var missingNode = "";
         var changed = ResourceTree.Replace(file, id, resource =>
@@ -204,7 +204,7 @@ internal static class ConstraintTree
     }
 
     /// <summary>Maps the verb <c>prefers</c> or <c>avoids</c> to the key <c>prefer</c> or <c>avoid</c>.</summary>
-    private static string KeyOf(string verb) => verb[..^1];
+    private static string GetKeyForVerb(string verb) => verb[..^1];
 
     private static bool IsKindEntry(YamlEntry entry) => Kinds.Contains(entry.Key.Value);
 

@@ -33,21 +33,21 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
     {
         if (DeviceTree.Find(file, Id) is not { } previous) return DeviceTree.CreateUnknownDeviceFault(file, Id);
         var device = previous;
-        var isMeta = false;
+        var isAfterMetaWord = false;
         // The value of pcmk_delay_base; null if the words do not give it.
         var delay = default(string);
         foreach (var word in Words)
         {
             if (word == "meta")
             {
-                isMeta = true;
+                isAfterMetaWord = true;
                 continue;
             }
 
             if (word == "op") return EditFault.Misread("the nodes monitor a device by themselves; omit 'op ...'");
             if (word.Split('=', 2) is not [{ Length: > 0 } name, var value])
                 return EditFault.Misread($"'{word}' is no setting; write NAME=VALUE");
-            var key = isMeta ? name : ToDeviceKey(name);
+            var key = isAfterMetaWord ? name : ToDeviceKey(name);
             // The delay is applied after the loop, because it depends on the final targets.
             if (name == "pcmk_delay_base") delay = value;
             else if (key is null) device = device.Put("params", name, value);
@@ -80,14 +80,14 @@ internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : Fi
         "targets" or "resources" when value != "all" =>
             MappingBuilder.Words(value.Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries)),
         "delay" or "target-delay" => BuildDelayMapping(HostMap.Read(value)),
-        "timeout" or "delay-max" => MappingBuilder.Word(ResourceWords.WithUnit(value)),
+        "timeout" or "delay-max" => MappingBuilder.Word(ResourceSettingsParser.WithUnit(value)),
         _ => MappingBuilder.Word(value),
     };
 
     private static YamlMapping BuildDelayMapping(IEnumerable<(string Node, string Time)> delays)
     {
         var builder = new MappingBuilder();
-        foreach (var (node, time) in delays) builder.Add(node, ResourceWords.WithUnit(time));
+        foreach (var (node, time) in delays) builder.Add(node, ResourceSettingsParser.WithUnit(time));
         return builder.Mapping;
     }
 

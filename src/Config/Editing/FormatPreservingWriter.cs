@@ -24,7 +24,7 @@ internal sealed class FormatPreservingWriter
         var writer = new FormatPreservingWriter(text);
         var folded = AliasFolding.Fold(file);
         // Editing line by line needs each top-level key on its own line, and not a file in braces (flow style).
-        if (file.IsFlow || !IsInOrder(PartsOf(folded), start: 0)) return YamlWriter.Write(changed);
+        if (file.IsFlow || !AreOnAscendingLines(PartsOf(folded), start: 0)) return YamlWriter.Write(changed);
         writer.WriteParts(folded, AliasFolding.Fold(changed), start: 0, writer._originalLines.Length);
         var written = string.Join('\n', writer._outputLines);
         var source = new SourceText(fileName: "", written);
@@ -104,7 +104,7 @@ internal sealed class FormatPreservingWriter
             after = newAnchored.Value;
         }
 
-        var hasLinePerPart = before is { IsFlow: false, Alias: null } && IsInOrder(PartsOf(before), start);
+        var hasLinePerPart = before is { IsFlow: false, Alias: null } && AreOnAscendingLines(PartsOf(before), start);
         var staysMapping = before is YamlMapping { Entries.Count: > 0 } && after is YamlMapping;
         var staysList = before is YamlSequence { Items.Count: > 0 } && after is YamlSequence;
         if (hasLinePerPart && (staysMapping || staysList))
@@ -113,9 +113,9 @@ internal sealed class FormatPreservingWriter
             return;
         }
 
-        var first = old.Place.Line - 1;
-        CopyLines(start, first); // Keep the comments above the part.
-        WriteNew(container, part, GetPartIndent(first, container));
+        var partLine = old.Place.Line - 1;
+        CopyLines(start, partLine); // Keep the comments above the part.
+        WriteNew(container, part, GetPartIndent(partLine, container));
     }
 
     private void WriteNew(YamlNode container, Part part, int indent)
@@ -163,7 +163,7 @@ internal sealed class FormatPreservingWriter
     /// Returns whether the parts appear on ascending lines, from the line with the index <paramref name="start"/> on.
     /// They do not for a YAML merge that could not be folded, whose entries come from other lines.
     /// </summary>
-    private static bool IsInOrder(List<Part> parts, int start)
+    private static bool AreOnAscendingLines(List<Part> parts, int start)
     {
         var previousLine = start;
         foreach (var part in parts)

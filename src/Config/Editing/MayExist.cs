@@ -27,11 +27,11 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
         if (fault?.Kind != EditFaultKind.Exists) return fault;
 
         // The object exists. Compare the file's settings with those that it would have if the object were created anew.
-        if (ReadSettings(Recreate(file)) is not { } differing) return fault;
+        if (ReadSettings(Recreate(file)) is not { } settings) return fault;
         // Keep only the settings that are in exactly one of the two files.
-        differing.SymmetricExceptWith(ReadSettings(file) ?? []);
-        var paths = string.Join(", ", differing.Select(each => each.Path).Distinct().Order(StringComparer.Ordinal));
-        return paths == "" ? null : fault with { Text = $"{fault.Text}. It differs in {paths}" };
+        settings.SymmetricExceptWith(ReadSettings(file) ?? []);
+        var differingPaths = string.Join(", ", settings.Select(each => each.Path).Distinct().Order(StringComparer.Ordinal));
+        return differingPaths == "" ? null : fault with { Text = $"{fault.Text}. It differs in {differingPaths}" };
     }
 
     /// <summary>Returns the settings of a cluster file, or null if there is no file or it has errors.</summary>

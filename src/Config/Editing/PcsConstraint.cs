@@ -9,7 +9,7 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
     internal override EditFault? Change(ref YamlMapping file)
     {
         string[] ids = [.. ResourceTree.IdsOf(file)];
-        string[] words = [.. Words.Select(word => Translate(word, ids))];
+        string[] words = [.. Words.Select(word => TranslatePcsWord(word, ids))];
         if (words is ["remove" or "delete", .. var identifyingWords]) return Remove(ref file, identifyingWords);
         if (words is ["add", .. var rest]) words = rest;
         // Resource sets and rules in the syntax of pcs are not supported.
@@ -28,15 +28,15 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
     /// Removes the nodes from the opposite list, because a new score replaces the earlier one for its node. A ban that
     /// stayed would outweigh any preference.
     /// </summary>
-    private static void RemoveOpposite(ref YamlMapping file, string id, string verb, string[] nodes)
+    private static void RemoveOpposite(ref YamlMapping file, string id, string oppositeVerb, string[] nodes)
     {
-        foreach (var node in nodes) _ = ConstraintTree.Remove(ref file, ["location", id, verb, node]);
+        foreach (var node in nodes) _ = ConstraintTree.Remove(ref file, ["location", id, oppositeVerb, node]);
     }
 
     /// <summary>
     /// Translates a word of pcs: a role gets its name in Ocf, and a clone's name (<c>db-clone</c>) becomes its id.
     /// </summary>
-    private string Translate(string word, string[] ids) => word.ToLowerInvariant() switch
+    private string TranslatePcsWord(string word, string[] ids) => word.ToLowerInvariant() switch
     {
         _ when ids.Contains(word) => word,
         "master" or "promoted" when Kind == "colocation" => "promoted",
@@ -53,7 +53,7 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
         if (words.Length == 0) return EditFault.Misread("name the resources of the constraint");
         // First try the words as the constraint's full text. If that fails, look for a constraint that contains them.
         if (ConstraintTree.Remove(ref file, [Kind, .. words]) is not { } fault) return null;
-        var matching = ConstraintTree.Describe(file).Where(Matches).ToList();
+        var matching = ConstraintTree.Describe(file).Where(ContainsAllWords).ToList();
         return matching switch
         {
             [] => fault,
@@ -61,7 +61,7 @@ internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) :
             _ => EditFault.Misread($"several constraints fit; write out one of them: {string.Join("; ", matching)}"),
         };
 
-        bool Matches(string description)
+        bool ContainsAllWords(string description)
         {
             var descriptionWords = description.Split(' ');
             return descriptionWords[0] == Kind && !words.Except(descriptionWords).Any();

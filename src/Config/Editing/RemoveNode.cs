@@ -26,7 +26,7 @@ internal sealed record RemoveNode(string Name) : FileEdit
         file = MapItems(file, "resources", WithoutScores);
         file = MapItems(file, "templates", WithoutScores);
         var remainingNodes = DeviceTree.NodesOf(file);
-        file = MapItems(file, DeviceTree.Key, device => WithoutHeadStart(device, remainingNodes));
+        file = MapItems(file, DeviceTree.Key, device => WithoutObsoleteDelay(device, remainingNodes));
         file = MapItems(file, DeviceTree.Key, WithoutTarget);
         file = MapItems(file, "constraints", each => IsLocationOnNode(each) ? null : each);
 
@@ -81,7 +81,7 @@ internal sealed record RemoveNode(string Name) : FileEdit
     /// each other. That is the case if the removed node had no delay, and all remaining nodes have the same one. Such a
     /// delay would favour no node any more, but would still override the default delay of a two-node cluster.
     /// </summary>
-    private YamlMapping WithoutHeadStart(YamlMapping device, string[] remainingNodes)
+    private YamlMapping WithoutObsoleteDelay(YamlMapping device, string[] remainingNodes)
     {
         if (device.Find("delay") is not YamlMapping delays || delays.KeyOfNode(Name) is not null) return device;
         var targets = DeviceTree.TargetsOf(device);

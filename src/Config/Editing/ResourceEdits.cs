@@ -3,13 +3,13 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>Adds a resource to a cluster file.</summary>
-/// <param name="Words">See <see cref="ResourceWords"/>.</param>
+/// <param name="Words">See <see cref="ResourceSettingsParser"/>.</param>
 public sealed record CreateResource(string Id, string Agent, IReadOnlyList<string> Words) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file)
     {
         if (CheckIdIsFree(file, Id, Agent) is { } conflict) return conflict;
-        var parser = new ResourceWords(new MappingBuilder().Add("id", Id).Add("agent", Agent).Mapping);
+        var parser = new ResourceSettingsParser(new MappingBuilder().Add("id", Id).Add("agent", Agent).Mapping);
         if (parser.Apply(Words) is { } error) return EditFault.Misread(error);
         var resource = parser.Resource;
         file = parser.Group == ""
@@ -33,7 +33,7 @@ public sealed record CreateResource(string Id, string Agent, IReadOnlyList<strin
 }
 
 /// <summary>Changes settings of a resource. An empty value resets a setting to its default.</summary>
-/// <param name="Words">See <see cref="ResourceWords"/>.</param>
+/// <param name="Words">See <see cref="ResourceSettingsParser"/>.</param>
 public sealed record UpdateResource(string Id, IReadOnlyList<string> Words) : FileEdit
 {
     internal override EditFault? Change(ref YamlMapping file)
@@ -41,7 +41,7 @@ public sealed record UpdateResource(string Id, IReadOnlyList<string> Words) : Fi
         var error = default(string);
         var changed = ResourceTree.Replace(file, Id, resource =>
         {
-            var parser = new ResourceWords(resource);
+            var parser = new ResourceSettingsParser(resource);
             error = parser.Apply(Words);
             if (error is null && parser.Group != "") error = "a resource cannot go to another group";
             return parser.Resource;

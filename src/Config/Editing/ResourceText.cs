@@ -13,7 +13,7 @@ internal static class ResourceText
     public static string? Format(string text, string? id, out EditFault? fault)
     {
         fault = null;
-        var file = ClusterList.Read(text) ?? new YamlMapping(Place: default, Entries: []);
+        var file = ClusterList.TryParseMapping(text) ?? new YamlMapping(Place: default, Entries: []);
         if (id is null)
         {
             var allResources = new YamlSequence(Place: default, file.ItemsOf("resources"));
@@ -53,11 +53,11 @@ internal sealed record ReplaceResource(string Id, string OriginalText, string Ed
             return EditFault.Misread($"{FileName}: keep 'id: {Id}'; to rename a resource, delete and create it");
         if (ResourceTree.Find(file, Id) is not { } current) return ResourceTree.CreateUnknownResourceFault(file, Id);
         // There is nothing to do if the text was not edited, or if the file has the edited content already.
-        if (ClusterList.Read(OriginalText) is not { } original || original.ContentEquals(edited)
+        if (ClusterList.TryParseMapping(OriginalText) is not { } original || original.ContentEquals(edited)
             || current.ContentEquals(edited))
             return null;
         // The original text came from the writer, so pass the current resource through it too before comparing them.
-        var currentReadBack = ClusterList.Read(YamlWriter.Write(current));
+        var currentReadBack = ClusterList.TryParseMapping(YamlWriter.Write(current));
         var hasChangedMeanwhile = currentReadBack is null || !currentReadBack.ContentEquals(original);
         if (hasChangedMeanwhile)
             return new EditFault(EditFaultKind.Exists, $"another change of '{Id}' came first; edit it again");

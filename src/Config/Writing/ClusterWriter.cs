@@ -91,7 +91,7 @@ internal sealed class ClusterWriter(
         var clock = new MappingBuilder()
             .AddUnless(model.DriftPpm == 0, "drift", PartsText.WriteRate(model.DriftPpm))
             .AddTime("offset", model.Offset);
-        var hasPort = node.Address != "" && node.Port != NodeConfiguration.DefaultPort;
+        var hasCustomPort = node.Address != "" && node.Port != NodeConfiguration.DefaultPort;
         return new MappingBuilder()
             .AddFlag("remote", node.IsRemote)
             // A remote node has no vote, and any other node has one by default.
@@ -100,7 +100,7 @@ internal sealed class ClusterWriter(
             // One address is written as a scalar, and several as a list.
             .AddUnless(node.Addresses.Count != 1, "address", node.Address)
             .Add("address", node.Addresses.Count > 1 ? MappingBuilder.Words(node.Addresses) : null)
-            .AddUnless(!hasPort, "port", $"{node.Port}")
+            .AddUnless(!hasCustomPort, "port", $"{node.Port}")
             .AddUnlessEmpty("utilization", WriteUtilization(node.Utilization))
             .AddUnlessEmpty("attributes", ParameterText.Write(node.Attributes))
             .AddUnlessEmpty("clock", clock);

@@ -126,7 +126,7 @@ internal sealed class YamlTree
     {
         if (_anchors.TryGetValue(name, out var node))
         {
-            CountCopy(node, place, depth);
+            CountAliasExpansion(node, place, depth);
             return node with { Place = place, Anchor = null, Alias = name };
         }
 
@@ -141,14 +141,14 @@ internal sealed class YamlTree
     /// Counts an alias against the size limits. It shares the nodes of its anchor, but costs every reader of the tree
     /// as much as a copy.
     /// </summary>
-    private void CountCopy(YamlNode node, Place place, int depth)
+    private void CountAliasExpansion(YamlNode node, Place place, int depth)
     {
         CountNode(place, depth, (node as YamlScalar)?.Value);
-        foreach (var item in (node as YamlSequence)?.Items ?? []) CountCopy(item, place, depth + 1);
+        foreach (var item in (node as YamlSequence)?.Items ?? []) CountAliasExpansion(item, place, depth + 1);
         foreach (var (key, value) in (node as YamlMapping)?.Entries ?? [])
         {
             CountNode(place, depth + 1, key.Value);
-            CountCopy(value, place, depth + 1);
+            CountAliasExpansion(value, place, depth + 1);
         }
     }
 

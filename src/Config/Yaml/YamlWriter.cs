@@ -30,7 +30,7 @@ internal sealed class YamlWriter
 
     /// <summary>Formats a scalar, with quotes if needed.</summary>
     public static string FormatScalar(YamlScalar scalar) =>
-        scalar is { IsPlain: true, IsNull: false } && IsPlain(scalar.Value) ? scalar.Value : Quote(scalar.Value);
+        scalar is { IsPlain: true, IsNull: false } && CanOmitQuotes(scalar.Value) ? scalar.Value : Quote(scalar.Value);
 
     /// <summary>
     /// Formats a key. Only a <c>&lt;&lt;</c> that was read from a file is a merge key; one that a command supplies is
@@ -118,7 +118,7 @@ internal sealed class YamlWriter
     };
 
     /// <summary>Whether a text, which must not be empty, can be written without quotes.</summary>
-    private static bool IsPlain(string text) =>
+    private static bool CanOmitQuotes(string text) =>
         (char.IsAsciiLetterOrDigit(text[0]) || text[0] is '+' or '$')
         && text.All(each => char.IsAsciiLetterOrDigit(each) || PlainPunctuation.Contains(each));
 

@@ -13,7 +13,7 @@ namespace Ocf.Alerts;
 /// describes one recipient, and the monitor uses <c>DeliverAlerts</c> and <c>ReportAlerts</c> to take the work and
 /// report on it.
 /// </remarks>
-internal sealed class AlertBroker(ComponentContext node) : IComponent, IFindingSource
+internal sealed class AlertBroker(ComponentContext context) : IComponent, IFindingSource
 {
     public const string MonitorUser = "ocf-monitor";
 
@@ -43,7 +43,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IFindingS
     public static ComponentKind Kind { get; } = new("alerts", "local", Family: 46)
     {
         RunsOnRemoteNodes = true,
-        Create = node => new AlertBroker(node),
+        Create = context => new AlertBroker(context),
         Messages =
         [
             DeliverAlerts.Wire, AlertsAssigned.Wire, TestAlert.Wire, AlertTestOrdered.Wire, ReportAlerts.Wire,
@@ -69,7 +69,7 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IFindingS
         }
     }
 
-    private IEnumerable<AlertTarget> Targets => node.Configuration.Alerts.SelectMany(AlertTarget.ListForAlert);
+    private IEnumerable<AlertTarget> Targets => context.Configuration.Alerts.SelectMany(AlertTarget.ListForAlert);
 
     /// <summary>
     /// Why alerts cannot be delivered now, or null if they can. An unresponsive monitor is not replaced, because it
@@ -212,9 +212,9 @@ internal sealed class AlertBroker(ComponentContext node) : IComponent, IFindingS
     private void SendAlertsToMonitor(Effects effects)
     {
         if (_monitorCall is not { } call) return;
-        var cluster = node.Configuration;
-        var self = node.Self;
-        var assigned = new AlertsAssigned(cluster.Name, cluster.NameOf(self), self.Index, node.IsRemote, [.. Targets]);
+        var cluster = context.Configuration;
+        var self = context.Self;
+        var assigned = new AlertsAssigned(cluster.Name, cluster.NameOf(self), self.Index, context.IsRemote, [.. Targets]);
         effects.Answer(call, assigned, isLast: false);
     }
 }

@@ -21,15 +21,15 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
 
     /// <summary>
     /// The revision of the restored cluster file. The restore skips a range of epochs, and the revision skips one
-    /// number for each <see cref="EpochGaps.EpochsPerChange"/> of them.
+    /// number for each <see cref="EpochGaps.EpochsPerFileRevision"/> of them.
     /// </summary>
-    public ulong Revision => _head.Revision + (FirstEpoch - _head.Epoch) / EpochGaps.EpochsPerChange;
+    public ulong Revision => _head.Revision + (GenerationEpoch - _head.Epoch) / EpochGaps.EpochsPerFileRevision;
 
     /// <summary>
     /// The epoch above which the restored cluster's views begin. It grows with the age of the backup, faster than a
     /// cluster forms views, so the fencing tokens of a second restore from one backup exceed those of the first.
     /// </summary>
-    public ulong Epoch => FirstEpoch + EpochGaps.MaxViewsWithin(date - _head.Date);
+    public ulong Epoch => GenerationEpoch + EpochGaps.MaxViewsWithin(date - _head.Date);
 
     /// <summary>Why the backup cannot be restored; null if it can.</summary>
     public string? RefusalReason
@@ -45,7 +45,7 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
     }
 
     /// <summary>The epoch that gives the new generation its number. It does not depend on the current time.</summary>
-    private ulong FirstEpoch => Math.Max(_head.Epoch, afterEpoch) + EpochGaps.Restore;
+    private ulong GenerationEpoch => Math.Max(_head.Epoch, afterEpoch) + EpochGaps.Restore;
 
     private IEnumerable<LogEntry> Entries => backup.SelectMany(part => part.Entries);
 
@@ -60,7 +60,7 @@ internal sealed class BackupRestorer(IReadOnlyList<BackupPart> backup, long date
     /// </summary>
     public IEnumerable<Record> CreateRecords(NodeId node, ClusterConfiguration cluster)
     {
-        var generationNumber = new ViewId(FirstEpoch, Founder: default).Packed;
+        var generationNumber = new ViewId(GenerationEpoch, Founder: default).Packed;
         var role = cluster.MemberNodes.Contains(node) ? GenerationRole.Founder : GenerationRole.Joiner;
         var incarnation = _head.Incarnations.ElementAtOrDefault(node.Index) + 1;
         yield return StoreOwnership.CreateBootRecord(

@@ -39,16 +39,16 @@ internal sealed class ConfigurationSplitHandover(ChangeContext context, Revision
         var isSelfLagging = lagging.Contains(context.Self);
         // If this node lags behind a revision that changes addresses, it will lose contact as soon as the other nodes
         // switch to the new ones. It then skips the grace period, and counts a difference in any setting as a split.
-        var losesContact = isSelfLagging && follower.ChangesAddresses;
+        var isAboutToLoseContact = isSelfLagging && follower.ChangesAddresses;
         var otherSideCandidates = isSelfLagging ? context.PresentNodes - lagging : context.PresentNodes & lagging;
-        var otherSide = FindNodesWithOtherSettings(otherSideCandidates, inAnySetting: losesContact);
+        var otherSide = FindNodesWithOtherSettings(otherSideCandidates, inAnySetting: isAboutToLoseContact);
         var isSplit = !otherSide.IsEmpty && context is { IsQuorate: true, Level: >= FeatureLevel.MemberTrials };
         if (isSplit) _splitSince ??= now;
         else _splitSince = null;
         if (_splitSince is not { } since || now - since > MaxDuration) return;
         // Keep both sides in contact during the handover, although their settings differ.
         effects.Raise(new DifferencesExpected());
-        var mayStillWait = now - since < GracePeriod && !losesContact;
+        var mayStillWait = now - since < GracePeriod && !isAboutToLoseContact;
         if (_isLeaving || mayStillWait) return;
         // Leaving helps only if the other side can carry on.
         if (!WouldHaveQuorum(otherSide)) return;

@@ -9,32 +9,32 @@ namespace Ocf.Changes;
 /// </summary>
 internal static class FileDrift
 {
-    private static readonly FindingKind StartedWithEditedFile = new(
+    private static readonly FindingKind StartedWithEditedFileFinding = new(
         "started-with-edited-file",
         "has drift: it has started with an edited {file} instead of revision {revision}; {remedy}",
         "to keep the edit, run there: ocf config apply --force {file}; to drop it, restore the file and restart that "
         + "node, or run: ocf config rollback --force {revision}");
 
-    private static readonly FindingKind StartedWithEarlierFile = new(
+    private static readonly FindingKind StartedWithEarlierFileFinding = new(
         "started-with-earlier-file",
         "cannot run change {revision} of the configuration, and has started with the file before it; {remedy}",
         "its log says why; fix that, and restart it");
 
-    private static readonly FindingKind Outdated = new(
+    private static readonly FindingKind OutdatedFileFinding = new(
         "file-outdated", "has an outdated {file}, and runs revision {revision} instead; {remedy}",
         "update what has written that file, and run there: ocf config show > {file}");
 
-    private static readonly FindingKind Edited = new(
+    private static readonly FindingKind EditedFileFinding = new(
         "file-edited", "has drift: {file} differs from revision {revision}, which it runs; {remedy}",
         "to commit the file, run there: ocf config apply {file}; to drop it: ocf config show > {file}");
 
-    private static readonly FindingKind Unwritten = new(
+    private static readonly FindingKind UnwrittenFileFinding = new(
         "file-unwritten",
         "runs revision {revision}, but cannot write it to {file} or to its data directory; it keeps trying, so "
         + "{remedy}",
         "free some space, make the file writable, or see its log");
 
-    private static readonly FindingKind Unreadable = new(
+    private static readonly FindingKind UnreadableFileFinding = new(
         "file-unreadable", "cannot read {file}, so its next start would fail; {remedy}",
         "run there: ocf config show > {file}");
 
@@ -45,15 +45,15 @@ internal static class FileDrift
         var number = $"{runningRevision.Number}";
         // VotesBeforeEdit is set only if the node started with a file that was edited by hand.
         var startedWithEditedFile = runningRevision.VotesBeforeEdit != 0;
-        if (startedWithEditedFile) return StartedWithEditedFile.Of(path, number);
+        if (startedWithEditedFile) return StartedWithEditedFileFinding.Of(path, number);
         // A revision without text means that the node runs another file than that revision's.
-        if (runningRevision is { Number: > 0, Text: "" }) return StartedWithEarlierFile.Of(number);
+        if (runningRevision is { Number: > 0, Text: "" }) return StartedWithEarlierFileFinding.Of(number);
         return file.State switch
         {
-            FileState.Outdated => Outdated.Of(path, number),
-            FileState.Edited => Edited.Of(path, number),
-            FileState.Unwritten => Unwritten.Of(number, path),
-            FileState.Unreadable => Unreadable.Of(path),
+            FileState.Outdated => OutdatedFileFinding.Of(path, number),
+            FileState.Edited => EditedFileFinding.Of(path, number),
+            FileState.Unwritten => UnwrittenFileFinding.Of(number, path),
+            FileState.Unreadable => UnreadableFileFinding.Of(path),
             _ => null,
         };
     }

@@ -19,13 +19,13 @@ internal sealed class HistorySelector(ChangeContext context)
     private readonly EvidenceWriter _evidenceWriter = new(context);
 
     // The event that started this incarnation. It has the node's evidence, and in Speaks the supported protocol levels.
-    private Started _startState = new(Incarnation: 0, Records: []);
+    private Started _startEvent = new(Incarnation: 0, Records: []);
 
     // Whether the node started with a stored history, or has had quorum as a member since.
     private bool _hasHistory;
 
     // Whether this node's own history is in service: its view has quorum, or a witness is still deciding that.
-    private bool _isServing;
+    private bool _isOwnHistoryInService;
 
     // Whether this incarnation has already dropped a revision number of another history (see HasForeignRevision).
     private bool _hasDroppedRevision;
@@ -47,7 +47,7 @@ internal sealed class HistorySelector(ChangeContext context)
     /// to serve this node's.
     /// </summary>
     private bool MustYieldToRival =>
-        context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isServing && !_startState.HasStoodDown;
+        context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isOwnHistoryInService && !_startEvent.HasStoodDown;
 
     public void Step(in Input input, Effects effects)
     {
@@ -77,7 +77,7 @@ internal sealed class HistorySelector(ChangeContext context)
                 UpdateYieldTimer(effects);
                 return;
             case NewerGenerationSeen { Generation: var next }
-                when _startState.Speaks.Contains(FeatureLevel.Generations):
+                when _startEvent.Speaks.Contains(FeatureLevel.Generations):
                 if (ChooseRoleIn(next) is { } role) EnterGeneration(next, role, effects);
                 return;
             case RivalsGone:
@@ -103,7 +103,7 @@ internal sealed class HistorySelector(ChangeContext context)
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         _hasHistory |= decided.Quorate && !context.IsRemote;
-        _isServing = !decided.IsLost;
+        _isOwnHistoryInService = !decided.IsLost;
         UpdateYieldTimer(effects);
     }
 
@@ -116,7 +116,7 @@ internal sealed class HistorySelector(ChangeContext context)
 
     private void OnStarted(Started started, Effects effects)
     {
-        _startState = started with { Records = [] };
+        _startEvent = started with { Records = [] };
         _hasHistory = started.History is { IsNew: false };
         if (started is { Cluster: { } storedCluster, HasStoodDown: false }) UpdateEvidence(storedCluster, effects);
     }
@@ -148,14 +148,14 @@ internal sealed class HistorySelector(ChangeContext context)
 
     /// <summary>
     /// Whether the cluster file carries a revision number from another history than that of the peer, whose cluster id
-    /// is <paramref name="cluster"/>. That happens if the data directory was emptied but the file was kept. The number
+    /// is <paramref name="peerClusterId"/>. That happens if the data directory was emptied but the file was kept. The number
     /// would keep the node from applying the cluster's revision, which may be lower.
     /// </summary>
-    private bool HasForeignRevision(ulong cluster)
+    private bool HasForeignRevision(ulong peerClusterId)
     {
         var hasRevisionButNoCluster = context is { Cluster: null, Revision: > 0 };
         return !_hasDroppedRevision && hasRevisionButNoCluster
-            && _startState.HasLeftoverClusterFile && _startState.IsEvidenceForeignTo(cluster);
+            && _startEvent.HasLeftoverClusterFile && _startEvent.IsEvidenceForeignTo(peerClusterId);
     }
 
     /// <summary>
@@ -164,9 +164,9 @@ internal sealed class HistorySelector(ChangeContext context)
     /// </summary>
     private void UpdateEvidence(ClusterIdentity cluster, Effects effects)
     {
-        var previousClusterId = _startState.Evidence.Cluster;
+        var previousClusterId = _startEvent.Evidence.Cluster;
         var evidence = new Evidence(cluster.Id, context.GenerationNumber);
-        if (evidence == _startState.Evidence) return;
+        if (evidence == _startEvent.Evidence) return;
         _evidenceWriter.StartWrite(evidence, dropsRevision: false, effects);
         // IsOriginal means that the cluster got its id when it was founded. An id of zero means no earlier cluster.
         var wasInOtherCluster = previousClusterId != 0 && previousClusterId != cluster.Id;
@@ -202,7 +202,7 @@ internal sealed class HistorySelector(ChangeContext context)
     private void EnterGeneration(ClusterGeneration next, GenerationRole role, Effects effects)
     {
         // Omit the fields of a protocol level that this node does not support.
-        if (!_startState.Speaks.Contains(FeatureLevel.Ancestry)) next = next with { Ancestors = [], Date = 0 };
+        if (!_startEvent.Speaks.Contains(FeatureLevel.Ancestry)) next = next with { Ancestors = [], Date = 0 };
         effects.Write(new GenerationRecord(next with { Role = role }));
         EndIncarnation(
             role == GenerationRole.StoodDown
@@ -233,7 +233,7 @@ internal sealed class HistorySelector(ChangeContext context)
             effects.Delete(new RecordRange(GenerationRecord.Wire.Tag, First: 0, Last: 0));
             EndIncarnation("joins the cluster that runs, instead of one that was restored", effects);
         }
-        else if (Math.Max(_startState.Level, context.Level) >= FeatureLevel.Identity && !context.IsRemote)
+        else if (Math.Max(_startEvent.Level, context.Level) >= FeatureLevel.Identity && !context.IsRemote)
         {
             effects.Write(new YieldRecord(context.GenerationNumber, context.Rivals.Serving));
             EndIncarnation("stands down, because other nodes run the cluster with an unrelated history", effects);

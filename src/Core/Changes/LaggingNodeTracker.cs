@@ -133,10 +133,10 @@ internal sealed class LaggingNodeTracker(ChangeContext context, RevisionFollower
         if (Connectivity is not { } connectivity) return true;
         var heardNodes = connectivity.Hears + context.Self;
         if (!heardNodes.Contains(lagging)) return true;
-        var others = (context.PresentNodes - LaggingNodes) & heardNodes;
+        var heardHealthyMembers = (context.PresentNodes - LaggingNodes) & heardNodes;
         // Said holds each node's last heartbeat, which carries the hash of its settings.
         var laggingHash = connectivity.Said[lagging.Index].Configuration;
-        var nodesAhead = others.Where(node => connectivity.Said[node.Index].Configuration != laggingHash);
+        var nodesAhead = heardHealthyMembers.Where(node => connectivity.Said[node.Index].Configuration != laggingHash);
         return !nodesAhead.IsEmpty;
     }
 }

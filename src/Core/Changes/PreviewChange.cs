@@ -29,13 +29,13 @@ public sealed partial record PreviewChange(
         var keepsAnyMember = Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) == true;
         if (!keepsAnyMember) return Previewed.CreateParts(steps: null);
         // The resources that the file deletes or redefines must stop, unless their agents can reload.
-        var outdated =
+        var deletedOrRedefinedIds =
             from each in cluster.Resources
             let index = next.FindResource(each.Id, each.Index)
             where index < 0 || !each.HasSameDefinition(next.Resources[index])
             select each.Id;
         var attributes = Host.Stack.Of<IAttributes>().All;
         return BuildAnswer(
-            Manager.Foresee(next, attributes, Host.Date, [.. outdated.Except(Reloadable)]), cluster, next);
+            Manager.Foresee(next, attributes, Host.Date, [.. deletedOrRedefinedIds.Except(Reloadable)]), cluster, next);
     }
 }

@@ -148,7 +148,7 @@ internal sealed class QuorumRecovery(ChangeContext context, RevisionFollower fol
         // In a two-node cluster the survivor is a quorum by itself, so no node loses its vote.
         var voteless = PairRules.RecoveryKeepsVotes(cluster) ? NodeSet.Empty : cluster.MemberNodes - survivors;
         // The revision number skips ahead like the epoch, past revisions that the lost nodes may have committed.
-        var revision = follower.NewestRevision + EpochGaps.Recovery / EpochGaps.EpochsPerChange;
+        var revision = follower.NewestRevision + EpochGaps.Recovery / EpochGaps.EpochsPerFileRevision;
         return new RecoveryPlan(
             Refusal: "",
             survivors,

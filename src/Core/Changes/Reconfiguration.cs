@@ -158,7 +158,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
             return;
         }
 
-        _context.ApplyIdentityEvent(input.Event);
+        _context.RecordIdentityOrState(input.Event);
         // Once either of these two has decided to restart the node, nothing else may act in this incarnation.
         if (!_recovery.IsRestarting) _historySelector.Step(input, effects);
         if (_historySelector.IsRestarting) return;
@@ -222,7 +222,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
                 _follower.OnRevisionCommitted(agreed);
                 break;
             case NodeRemoved removed:
-                _removalGuard.OnSelfRemoved(input.From, removed, _follower.NewestRevision, effects);
+                _removalGuard.OnOwnRemovalReported(input.From, removed, _follower.NewestRevision, effects);
                 break;
             case Started or RevisionSettled or JoinersPromised or RemovalProofWanted or RemovalProof:
                 _removalGuard.Step(input, effects);
@@ -382,17 +382,17 @@ internal sealed class Reconfiguration : IComponent, IDescribed, IFindingSource, 
             var isOutcomeKnown = _follower.IsIdleOrAwaitingRemoval && (!isBehind || hasFailed);
             var mayWait = read.Timer is not null;
             if (mayWait && !isOutcomeKnown) continue;
-            var obstacle = "";
+            var lagReason = "";
             if (isBehind)
-                obstacle = LagReason ?? $"this node has not applied change {requestedRevision} yet";
+                lagReason = LagReason ?? $"this node has not applied change {requestedRevision} yet";
             else if (hasFailed)
-                obstacle =
+                lagReason =
                     $"this node cannot run change {runningNumber}, and goes on with the last one; its log says why";
             // An empty file is sent as one empty part, so that the call still gets an answer.
             var parts = running.Content.Bytes.ToArray().Chunk(ConfigurationTold.MaxPart).DefaultIfEmpty([]).ToArray();
             foreach (var (i, part) in parts.Index())
                 effects.Answer(
-                    read.Request.Call, new ConfigurationTold(runningNumber, new Payload(part), obstacle, hasFailed),
+                    read.Request.Call, new ConfigurationTold(runningNumber, new Payload(part), lagReason, hasFailed),
                     isLast: i == parts.Length - 1);
             _pendingReads.RemoveAll(each => ReferenceEquals(each.Request, read.Request));
         }

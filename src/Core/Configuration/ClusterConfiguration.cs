@@ -176,18 +176,18 @@ public sealed record ClusterConfiguration(
     /// </summary>
     public NodeSet UnprobedBy(ResourceGroup group)
     {
-        var never = NodeSet.Empty;
-        var exclusive = NodeSet.Empty;
+        var neverProbingNodes = NodeSet.Empty;
+        var exclusiveNodes = NodeSet.Empty;
         foreach (var constraint in DiscoveryById?[group.Id] ?? [])
         foreach (var node in AllNodes)
         {
             if (!FixedFacts.AppliesToNode(constraint, Nodes[node.Index])) continue;
-            if (constraint.Discovery == LocationConstraint.Never) never += node;
-            if (constraint.Discovery == LocationConstraint.Exclusive) exclusive += node;
+            if (constraint.Discovery == LocationConstraint.Never) neverProbingNodes += node;
+            if (constraint.Discovery == LocationConstraint.Exclusive) exclusiveNodes += node;
         }
 
         // Once any node is marked exclusive, only the marked nodes probe the group.
-        return exclusive.IsEmpty ? never : never | (AllNodes - exclusive);
+        return exclusiveNodes.IsEmpty ? neverProbingNodes : neverProbingNodes | (AllNodes - exclusiveNodes);
     }
 
     /// <summary>

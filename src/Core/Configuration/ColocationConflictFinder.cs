@@ -27,20 +27,20 @@ internal sealed class ColocationConflictFinder(
 
     public IEnumerable<ConstraintConflict> Find()
     {
-        foreach (var antiColocation in cluster.Colocations.Where(each => each.Score <= Score.MinusInfinity))
+        foreach (var antiColocation in cluster.Colocations.Where(colocation => colocation.Score <= Score.MinusInfinity))
             if (Find(CreateEdge(antiColocation), antiColocation.NodeAttribute ?? NodeNameAttribute) is { } conflict)
                 yield return conflict;
         // A node has one instance of a clone, and an instance has one role. So the promoted and unpromoted roles are
         // apart without any constraint. Check that for each unpromoted role that a mandatory colocation names.
-        foreach (var each in cluster.Colocations.Where(each => ForcesTogether(each, NodeNameAttribute)))
+        foreach (var colocation in cluster.Colocations.Where(colocation => ForcesTogether(colocation, NodeNameAttribute)))
         {
-            foreach (var (id, role) in new[] { (each.Dependent, each.DependentRole), (each.Primary, each.PrimaryRole) })
+            foreach (var (id, role) in new[] { (colocation.Dependent, colocation.DependentRole), (colocation.Primary, colocation.PrimaryRole) })
             {
                 if (role != Role.Unpromoted) continue;
                 // Instance is set for an instance of a globally unique clone, of which a node may run several.
                 if (groupsById.GetValueOrDefault(id) is not { Instance: null }) continue;
                 var separation = new ConstraintEdge(
-                    GetVertexName(id, role), GetVertexName(id, Role.Promoted), CreateEdge(each).Cause);
+                    GetVertexName(id, role), GetVertexName(id, Role.Promoted), CreateEdge(colocation).Cause);
                 if (Find(separation, NodeNameAttribute) is { } roleConflict) yield return roleConflict;
             }
         }
@@ -67,11 +67,11 @@ internal sealed class ColocationConflictFinder(
     /// <summary>Searches the certain or the uncertain graph for a conflict. Each graph is built on first use.</summary>
     private ConstraintConflict? Find(ConstraintEdge separation, string attribute, bool isCertain)
     {
-        var key = $"{isCertain} {attribute}";
-        if (!_graphs.TryGetValue(key, out var graph))
+        var graphKey = $"{isCertain} {attribute}";
+        if (!_graphs.TryGetValue(graphKey, out var graph))
         {
             graph = new(BuildEdges(attribute, isCertain));
-            _graphs[key] = graph;
+            _graphs[graphKey] = graph;
         }
         // The source is a vertex with paths to both resources of the separation.
         if (graph.FindCommonSource(separation.From, separation.To) is not { } source) return null;
@@ -95,11 +95,11 @@ internal sealed class ColocationConflictFinder(
             yield return new(GetVertexName(group.Id, Role.Unpromoted), group.Id);
         }
 
-        foreach (var each in cluster.Colocations.Where(each => ForcesTogether(each, attribute)))
+        foreach (var colocation in cluster.Colocations.Where(colocation => ForcesTogether(colocation, attribute)))
         {
-            var edge = CreateEdge(each);
+            var edge = CreateEdge(colocation);
             yield return edge;
-            if (!isCertain && HasSingleInstance(each.Primary, each.PrimaryRole))
+            if (!isCertain && HasSingleInstance(colocation.Primary, colocation.PrimaryRole))
                 yield return new(edge.To, edge.From, edge.Cause);
         }
     }

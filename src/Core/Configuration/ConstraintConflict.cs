@@ -36,10 +36,10 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
         ClusterConfiguration current, ClusterConfiguration next)
     {
         if (FindAll(next) is not { Count: > 0 } conflicts) return [];
-        var existing = new SortedDictionary<string, bool>(StringComparer.Ordinal);
-        foreach (var each in FindAll(current)) existing.TryAdd(each.Constraint, each.IsCertain);
+        var wasCertainByConstraint = new SortedDictionary<string, bool>(StringComparer.Ordinal);
+        foreach (var each in FindAll(current)) wasCertainByConstraint.TryAdd(each.Constraint, each.IsCertain);
         return conflicts.Where(
-            each => !existing.TryGetValue(each.Constraint, out var wasCertain) || (each.IsCertain && !wasCertain));
+            each => !wasCertainByConstraint.TryGetValue(each.Constraint, out var wasCertain) || (each.IsCertain && !wasCertain));
     }
 
     public static string Describe(OrderConstraint order) => $"the order '{order.Id}'";

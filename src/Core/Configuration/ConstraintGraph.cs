@@ -41,14 +41,14 @@ internal sealed class ConstraintGraph
     /// <summary>Returns a name with paths to both names, which may be one of them; else null.</summary>
     public string? FindCommonSource(string first, string second)
     {
-        var sources = GetSourceRoots(first);
-        var otherSources = GetSourceRoots(second);
+        var firstSources = GetSourceRoots(first);
+        var secondSources = GetSourceRoots(second);
         // Prefer one of the two names, if it has a path to the other.
-        if (sources.Contains(GetOrAddVertex(second).Root.Name)) return second;
-        if (otherSources.Contains(GetOrAddVertex(first).Root.Name)) return first;
+        if (firstSources.Contains(GetOrAddVertex(second).Root.Name)) return second;
+        if (secondSources.Contains(GetOrAddVertex(first).Root.Name)) return first;
         // Iterate over the smaller set.
-        if (sources.Count > otherSources.Count) (sources, otherSources) = (otherSources, sources);
-        return sources.FirstOrDefault(otherSources.Contains);
+        if (firstSources.Count > secondSources.Count) (firstSources, secondSources) = (secondSources, firstSources);
+        return firstSources.FirstOrDefault(secondSources.Contains);
     }
 
     /// <summary>The causes of the edges of a shortest path, which must exist.</summary>

@@ -15,11 +15,11 @@ internal sealed class OrderConflictFinder(
     public IEnumerable<ConstraintConflict> Find()
     {
         if (cluster.Orders.Count == 0) yield break;
-        var fullGraph = BuildGraph(isCertain: false);
+        var graphWithAllEdges = BuildGraph(isCertain: false);
         var certainGraph = default(ConstraintGraph);
         foreach (var order in cluster.Orders)
         {
-            if (Find(order, fullGraph, isCertain: false) is not { } conflict) continue;
+            if (Find(order, graphWithAllEdges, isCertain: false) is not { } conflict) continue;
             if (order.Kind != OrderKind.Mandatory)
             {
                 yield return conflict;

@@ -16,12 +16,12 @@ internal static class PairHeadStart
     /// <summary>
     /// Returns the first node's head start; zero if the cluster is not a pair, or has a configured delay.
     /// </summary>
-    public static TimeSpan GetDefault(ClusterConfiguration cluster)
+    public static TimeSpan GetDefaultHeadStart(ClusterConfiguration cluster)
     {
         if (!PairRules.HalfHasQuorum(cluster) || cluster.Properties.PriorityFencingDelay > TimeSpan.Zero
             || cluster.Fencing.Any(device => device.Targets.Overlaps(cluster.MemberNodes) && HasDelay(device)))
             return TimeSpan.Zero;
-        return GetMinimum(cluster);
+        return GetMinimumHeadStart(cluster);
     }
 
     /// <summary>
@@ -29,13 +29,13 @@ internal static class PairHeadStart
     /// pill's timeout, because the loser must read its pill before it writes one; the time that a switch needs; and two
     /// tokens, because one node may notice the loss a token earlier than the other.
     /// </summary>
-    public static TimeSpan GetMinimum(ClusterConfiguration cluster) =>
+    public static TimeSpan GetMinimumHeadStart(ClusterConfiguration cluster) =>
         cluster.Fencing.Where(device => device.IsPoisonPill).Select(pill => pill.Timeout / 3)
             .Append(SwitchingTime).Append(2 * cluster.Timing.Token).Max();
 
     /// <summary>How long a node waits before it fences one that it has lost.</summary>
     public static TimeSpan GetDelayBeforeFencing(NodeId lost, ClusterConfiguration cluster) =>
-        lost == cluster.MemberNodes.Lowest ? GetDefault(cluster) : TimeSpan.Zero;
+        lost == cluster.MemberNodes.Lowest ? GetDefaultHeadStart(cluster) : TimeSpan.Zero;
 
     /// <summary>Whether the cluster is a pair whose configured delays are equal, and so decide no race.</summary>
     public static bool HasEqualDelays(ClusterConfiguration cluster)

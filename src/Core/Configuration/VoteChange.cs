@@ -50,15 +50,15 @@ public static class VoteChange
         var maxNewVotes = new int[totalOld + 1];
         Array.Fill(maxNewVotes, Impossible);
         maxNewVotes[0] = 0;
-        for (var i = 0; i < nodeCount; i++)
+        for (var nodeIndex = 0; nodeIndex < nodeCount; nodeIndex++)
         {
             // Go downwards, so that the smaller element that is read below does not include node i yet.
             for (var oldVotes = totalOld; oldVotes >= 0; oldVotes--)
             {
                 var ifOnNewSide =
-                    maxNewVotes[oldVotes] == Impossible ? Impossible : maxNewVotes[oldVotes] + NewVotesOf(i);
+                    maxNewVotes[oldVotes] == Impossible ? Impossible : maxNewVotes[oldVotes] + NewVotesOf(nodeIndex);
                 var ifOnOldSide =
-                    oldVotes >= OldVotesOf(i) && OldVotesOf(i) > 0 ? maxNewVotes[oldVotes - OldVotesOf(i)] : Impossible;
+                    oldVotes >= OldVotesOf(nodeIndex) && OldVotesOf(nodeIndex) > 0 ? maxNewVotes[oldVotes - OldVotesOf(nodeIndex)] : Impossible;
                 maxNewVotes[oldVotes] = Math.Max(ifOnNewSide, ifOnOldSide);
             }
         }

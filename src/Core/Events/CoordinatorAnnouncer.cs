@@ -22,8 +22,8 @@ namespace Ocf.Events;
 /// </remarks>
 /// <param name="node">This node.</param>
 /// <param name="topics">This node's copy of the topics.</param>
-/// <param name="nodes">Tracks the liveness of the nodes, and creates the announcements about it.</param>
-internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders topics, NodeAnnouncements nodes)
+/// <param name="nodeAnnouncements">Tracks the liveness of the nodes, and creates the announcements about it.</param>
+internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders topics, NodeAnnouncements nodeAnnouncements)
 {
     private const int MaxRecentViews = 64;
 
@@ -212,14 +212,14 @@ internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders t
         Invariant.That(_phase == Phase.Publishing);
         foreach (var peer in node.Configuration.AllNodes)
         {
-            var announcement = nodes.CreateLivenessAnnouncement(peer);
+            var announcement = nodeAnnouncements.CreateLivenessAnnouncement(peer);
             var key = Announcement.KeyOf(announcement.Text);
             // If nothing was published about the node, only a bad condition is worth an event.
             var wasPublished =
                 _publishedLiveness.TryGetValue(key, out var line) || linesInTopic.TryGetValue(key, out line);
             var isNew = wasPublished
                 ? line != announcement.Text
-                : nodes.ConditionOf(peer) is not (PeerCondition.Alive or PeerCondition.Unknown);
+                : nodeAnnouncements.ConditionOf(peer) is not (PeerCondition.Alive or PeerCondition.Unknown);
             if (isNew) _pending.Enqueue(announcement);
         }
     }

@@ -67,7 +67,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     public static ComponentKind Kind { get; } = new("events", "replicated", Family: 26)
     {
         Interface = typeof(IEvents),
-        Create = node => new EventService(node),
+        Create = context => new EventService(context),
         Messages = [PublishEvent.Wire, UseTopic.Wire, ReadEvents.Wire, EventsTold.Wire],
         Hears =
         [

@@ -52,10 +52,10 @@ internal sealed class GroupSizes
 
     private void ForgetPublished()
     {
-        foreach (var (key, (announcement, change, published)) in _sizes.ToArray())
+        foreach (var (key, (announcement, changeNumber, publishedLine)) in _sizes.ToArray())
         {
-            Invariant.That(change < _changeCount);
-            if (published == announcement.Text && _changeCount - change > RetainedChanges) _sizes.Remove(key);
+            Invariant.That(changeNumber < _changeCount);
+            if (publishedLine == announcement.Text && _changeCount - changeNumber > RetainedChanges) _sizes.Remove(key);
         }
     }
 

@@ -119,9 +119,9 @@ internal static class StateChangePublisher
             var isPresenceMarker = change.After is { Value: "", Holder: not null, IsExclusive: false };
             var existedBefore = change.Before is not null;
             if (isPresenceMarker && existedBefore) continue;
-            var keyText = new AuditedKey(change.Key, IsRemoved: change.After is null).Line;
+            var changeAndKeyFields = new AuditedKey(change.Key, IsRemoved: change.After is null).Line;
             var valueText = change.After is { } after ? $" value={StateTopic.Quote(after.Value)}" : "";
-            lines.Add(keyText + valueText);
+            lines.Add(changeAndKeyFields + valueText);
         }
         PublishLines(state, topicKey, [.. lines], new EventHeader(Subject, Publisher: "", Priority: 0, At: 0));
     }

@@ -38,14 +38,14 @@ internal sealed class TopicCopy(ComponentContext context)
     {
         // Skip the entries that are too old to be among the newest, but let TakeLast count the audit records too.
         var startAfter = maxCount < Events.Count ? Events.GetKeyAtIndex(Events.Count - maxCount - 1) : 0;
-        return EnumerateAfter(startAfter).TakeLast(maxCount).Select(stored => ToAnswer(stored, HeaderOf(stored)));
+        return EnumerateAfter(startAfter).TakeLast(maxCount).Select(stored => ToClientEvent(stored, HeaderOf(stored)));
     }
 
     /// <summary>
     /// Returns the events after the client's position (<paramref name="place"/>) that pass its filters, and how many
     /// events were dropped before them. The answer ends at the next gap in the numbers, and may be empty.
     /// </summary>
-    public EventsTold ReadNext(ReadEvents read, TopicPlace place)
+    public EventsTold ReadNext(ReadEvents request, TopicPlace place)
     {
         var events = new List<EventTold>();
         var lost = 0UL;
@@ -67,8 +67,8 @@ internal sealed class TopicCopy(ComponentContext context)
             position = number;
             if (!hasEvent) continue;
             var header = HeaderOf(storedEvents.Current);
-            if (!PassesFilters(header, read, place)) continue;
-            var answerEvent = ToAnswer(storedEvents.Current, header);
+            if (!PassesFilters(header, request, place)) continue;
+            var answerEvent = ToClientEvent(storedEvents.Current, header);
             events.Add(answerEvent);
             size += EventOverhead + answerEvent.Text.Length + (answerEvent.Bytes?.Bytes.Length ?? 0);
         }
@@ -78,15 +78,15 @@ internal sealed class TopicCopy(ComponentContext context)
     }
 
     /// <summary>Whether an event has the priority, the generation and a subject that the reader asks for.</summary>
-    private bool PassesFilters(EventHeader header, ReadEvents read, TopicPlace place)
+    private bool PassesFilters(EventHeader header, ReadEvents request, TopicPlace place)
     {
         // A greater number is a lower priority. A request without a priority accepts all of them.
-        if (read.Priority is { } lowestPriority && header.Priority > lowestPriority) return false;
+        if (request.Priority is { } lowestPriority && header.Priority > lowestPriority) return false;
 
         // Unlinking a topic gives its name to a new generation. A reader that names none reads the current one.
         var requestedGeneration = place.Generation ?? Head.Generation;
         if (header.Generation != requestedGeneration) return false;
-        return read.Subjects.Count == 0 || read.Subjects.Any(filter => Matches(filter, header.Subject));
+        return request.Subjects.Count == 0 || request.Subjects.Any(filter => MatchesSubject(filter, header.Subject));
     }
 
     /// <summary>
@@ -122,7 +122,7 @@ internal sealed class TopicCopy(ComponentContext context)
             with { Node = record.Node, Generation = Head.Generation }
         : (stored.Entry?.Data ?? default).Unpack<EventHeader>();
 
-    private EventTold ToAnswer(StoredEvent stored, EventHeader header)
+    private EventTold ToClientEvent(StoredEvent stored, EventHeader header)
     {
         var (text, revision) = stored.Record is { } record
             ? (record.Text, record.Revision)
@@ -136,7 +136,7 @@ internal sealed class TopicCopy(ComponentContext context)
     }
 
     /// <summary>Matches a subject against a filter, in which a '*' at either end stands for any text.</summary>
-    private static bool Matches(ReadOnlySpan<char> filter, ReadOnlySpan<char> subject) => filter switch
+    private static bool MatchesSubject(ReadOnlySpan<char> filter, ReadOnlySpan<char> subject) => filter switch
     {
         ['*', .. var middle, '*'] => subject.IndexOf(middle) >= 0,
         ['*', .. var suffix] => subject.EndsWith(suffix),

@@ -75,16 +75,16 @@ internal sealed class TopicLog
         // A lasting event is one that must not be lost. It has its id as the publisher, and is stored only once.
         if (header.IsLasting && FindByPublisher(header.Publisher) is { } duplicate)
             return new StateResult(StateOutcome.Done, StateTopic.NumberOf(duplicate.Key));
-        var bytes = CallOverheadBytes + Encoding.UTF8.GetByteCount(text);
+        var requiredBytes = CallOverheadBytes + Encoding.UTF8.GetByteCount(text);
         var hasReserve = _state.GetFreeReserveBytes(_topicKey) is not null;
         var mayBeRefused = !isChangeRecord && !header.IsLasting && !hasReserve;
-        if (bytes > _state.FreeBytes && mayBeRefused) return new StateResult(StateOutcome.Full, Revision: 0);
+        if (requiredBytes > _state.FreeBytes && mayBeRefused) return new StateResult(StateOutcome.Full, Revision: 0);
         // Evict until half of the state would stay free after the new text is stored. If less than half is free
         // already, only preserve what is free now. This topic then stops growing, but keeps most of its events.
         var freeBytesToPreserve = Math.Min(StateLimits.Total / 2, _state.FreeBytes);
-        var textBytes = bytes - CallOverheadBytes;
+        var textBytes = requiredBytes - CallOverheadBytes;
         var requiredRoom = freeBytesToPreserve + textBytes;
-        Evict(header, bytes, requiredRoom, isChangeRecord);
+        Evict(header, requiredBytes, requiredRoom, isChangeRecord);
 
         _countByPriority[header.Priority]++;
         // The caller's incarnation (Life) is zero if the command does not come from a node.
@@ -133,8 +133,8 @@ internal sealed class TopicLog
             case TopicAct.Clear when call.Now > 0:
                 foreach (var entry in Events.ToArray())
                 {
-                    var until = HeaderOf(entry).Until;
-                    if (until > 0 && until <= call.Now) Drop(entry);
+                    var expiryDate = HeaderOf(entry).Until;
+                    if (expiryDate > 0 && expiryDate <= call.Now) Drop(entry);
                 }
                 break;
             case TopicAct.Clear when _state.Find(StateTopic.KeyOf(_topicKey, number)) is { } entry:
@@ -242,9 +242,9 @@ internal sealed class TopicLog
         var isInternal = ClusterEntry.IsMeant(_topicKey)
             || _topicKey.StartsWith(Topics.KeyPrefix + ClusterEntry.Prefix, StringComparison.Ordinal);
         var isHeadNeeded = isCreated || hasBeenUsed || isInternal;
-        var oldest =
+        var searchStarts =
             _searchStartByPriority is null ? default : new OldestEvents(_searchStartByPriority).Pack(_state.Writer);
-        var head = new TopicHead(_lastNumber, _countByPriority, _isRemoved, _generation, oldest).Pack(_state.Writer);
+        var head = new TopicHead(_lastNumber, _countByPriority, _isRemoved, _generation, searchStarts).Pack(_state.Writer);
         if (isHeadNeeded && head != _state.Find(_topicKey)?.Data) PutNumber(_topicKey, _lastNumber, head);
         return new StateResult(StateOutcome.Done, number);
     }

@@ -20,8 +20,8 @@ internal sealed class TopicProcedure : StateProcedure
     {
         // A cursor is a client's read position, and must not use up the space that is reserved for events.
         if (key.Contains(Topics.CursorSeparator)) return null;
-        var topic = Topics.TopicKeyOf(key);
-        var topicName = topic.StartsWith(Topics.KeyPrefix) ? topic[Topics.KeyPrefix.Length..] : topic;
+        var topicKey = Topics.TopicKeyOf(key);
+        var topicName = topicKey.StartsWith(Topics.KeyPrefix) ? topicKey[Topics.KeyPrefix.Length..] : topicKey;
         return ClusterTopic.Find(topicName)?.Reserve;
     }
 

@@ -40,7 +40,7 @@ internal sealed class TopicReaders(ComponentContext context)
 
     /// <summary>Answers a client's request now if there is something to report, and otherwise lets it wait.</summary>
     public void Read(ReadEvents read, Effects effects) =>
-        Read(new Reader(read, [.. read.Places.Select(place => (Topics.KeyOf(place.Topic), place))]), effects);
+        Read(new Reader(read, [.. read.Places.Select(position => (Topics.KeyOf(position.Topic), position))]), effects);
 
     public void CancelRead(ClientCall call) => _waiting.RemoveAll(each => each.Request.Call == call);
 
@@ -91,12 +91,12 @@ internal sealed class TopicReaders(ComponentContext context)
         var candidates = new List<(string Key, EventsTold Told)>();
         for (var i = 0; i < reader.Places.Length; i++)
         {
-            var (key, place) = reader.Places[i];
-            if (_topics.GetValueOrDefault(key)?.ReadNext(reader.Request, place) is not { } next) continue;
-            Invariant.That(next.Last >= place.After);
+            var (key, position) = reader.Places[i];
+            if (_topics.GetValueOrDefault(key)?.ReadNext(reader.Request, position) is not { } next) continue;
+            Invariant.That(next.Last >= position.After);
             var hasSomethingToReport = next.Lost > 0 || next.Events.Count > 0;
             if (hasSomethingToReport) candidates.Add((key, next with { Place = i }));
-            else reader.Places[i].Place = place with { After = next.Last };
+            else reader.Places[i].Place = position with { After = next.Last };
         }
 
         if (candidates.Count == 0)
@@ -130,8 +130,8 @@ internal sealed class TopicReaders(ComponentContext context)
     /// <summary>Whether any topic of the reader has an event number beyond the reader's place in it.</summary>
     private bool HasUpdates(Reader reader)
     {
-        foreach (var (key, place) in reader.Places)
-            if (_topics.GetValueOrDefault(key)?.LastNumber > place.After)
+        foreach (var (key, position) in reader.Places)
+            if (_topics.GetValueOrDefault(key)?.LastNumber > position.After)
                 return true;
         return false;
     }

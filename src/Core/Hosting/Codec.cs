@@ -24,8 +24,8 @@ public sealed class Codec : IMessageReader
         foreach (var form in kind.Messages.Concat(kind.Records))
         {
             // Kinds with the same role are alternatives, and may share message types.
-            var isTaken = _formsByTag[form.Tag] is { } registered && registered != form;
-            if (form.Family != kind.Family || isTaken)
+            var isTagInUse = _formsByTag[form.Tag] is { } registered && registered != form;
+            if (form.Family != kind.Family || isTagInUse)
                 throw new CompositionFault(
                     $"{kind}: the number of {form.Name} is taken, or not of family {kind.Family}");
             _formsByTag[form.Tag] = form;

@@ -49,16 +49,16 @@ internal sealed record DiskMeasured(long Bytes, long FreeBytes, long Files, long
     {
         // The threshold of Full is 1/64 of the disk, at most 16 MiB or 64 inodes. Leaving Full takes four times that.
         var fullFactor = previousLevel == DiskLevel.Full ? 4 : 1;
-        var fullBytes = fullFactor * Math.Min(Bytes / 64, 16 << 20);
-        var fullFiles = fullFactor * Math.Min(Files / 64, 64);
-        if (!HasReserve || HasLessFreeThan(fullBytes, fullFiles)) return DiskLevel.Full;
+        var fullThresholdBytes = fullFactor * Math.Min(Bytes / 64, 16 << 20);
+        var fullThresholdInodes = fullFactor * Math.Min(Files / 64, 64);
+        if (!HasReserve || HasLessFreeThan(fullThresholdBytes, fullThresholdInodes)) return DiskLevel.Full;
 
         // The threshold of Low is a tenth of the disk, at most 2 GiB or 10,000 inodes. Leaving Low takes 5/4 of that,
         // so the factor is counted in quarters.
-        var lowQuarters = previousLevel == DiskLevel.Roomy ? 4 : 5;
-        var lowBytes = lowQuarters * Math.Min(Bytes / 10, 2L << 30) / 4;
-        var lowFiles = lowQuarters * Math.Min(Files / 10, 10_000) / 4;
-        return HasLessFreeThan(lowBytes, lowFiles) ? DiskLevel.Low : DiskLevel.Roomy;
+        var lowFactorInQuarters = previousLevel == DiskLevel.Roomy ? 4 : 5;
+        var lowThresholdBytes = lowFactorInQuarters * Math.Min(Bytes / 10, 2L << 30) / 4;
+        var lowThresholdInodes = lowFactorInQuarters * Math.Min(Files / 10, 10_000) / 4;
+        return HasLessFreeThan(lowThresholdBytes, lowThresholdInodes) ? DiskLevel.Low : DiskLevel.Roomy;
     }
 
     public string Describe() => $"{FormatBytes(FreeBytes)} of {FormatBytes(Bytes)}"

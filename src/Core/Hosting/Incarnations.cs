@@ -46,14 +46,14 @@ internal static class Incarnations
     /// the last number. Without the randomness, a store that was rolled back to a snapshot would repeat the numbers
     /// that it had used before the rollback, and peers could not tell the new incarnations from the old ones.
     /// </summary>
-    /// <param name="last">The highest number that the store or a peer remembers.</param>
+    /// <param name="lastIncarnation">The highest number that the store or a peer remembers.</param>
     /// <param name="clockGuess">
     /// The result of <see cref="FromWallClock"/>, where 1 means that the clock gives no guess.
     /// </param>
-    public static ulong ChooseNext(ulong last, ulong clockGuess, ulong entropy)
+    public static ulong ChooseNext(ulong lastIncarnation, ulong clockGuess, ulong entropy)
     {
-        var isClockUsable = clockGuess > 1 && clockGuess >= last;
-        return isClockUsable ? Math.Max(clockGuess, last + 1) : last + 1 + entropy % MaxRandomStep;
+        var isClockUsable = clockGuess > 1 && clockGuess >= lastIncarnation;
+        return isClockUsable ? Math.Max(clockGuess, lastIncarnation + 1) : lastIncarnation + 1 + entropy % MaxRandomStep;
     }
 }
 

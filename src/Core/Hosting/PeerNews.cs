@@ -52,7 +52,7 @@ public sealed partial record CloneTransition(
     /// Returns the rest of the transition, once the action has succeeded on the nodes. Every action but a stop leaves
     /// these nodes active, and only a promotion leaves them promoted.
     /// </summary>
-    internal CloneTransition AfterCompleting(AgentAction action, NodeSet nodes) => WithoutAction(action, nodes) with
+    internal CloneTransition WithActionCompleted(AgentAction action, NodeSet nodes) => WithoutAction(action, nodes) with
     {
         Active = action == AgentAction.Stop ? Active - nodes : Active | nodes,
         Promoted = action == AgentAction.Promote ? Promoted | nodes : Promoted - nodes,

@@ -59,27 +59,27 @@ public sealed class StoredRecords
         }
 
         // The change replaces or deletes the entries from first up to, but not including, end.
-        var first = FindLowerBound(entries, change.Key.Key);
-        var end = first;
-        for (; end < entries.Count && entries[end].Key <= change.Last; end++)
-            Length -= StoreChange.HeaderLength + entries[end].Bytes.Length;
+        var removeStart = FindLowerBound(entries, change.Key.Key);
+        var removeEnd = removeStart;
+        for (; removeEnd < entries.Count && entries[removeEnd].Key <= change.Last; removeEnd++)
+            Length -= StoreChange.HeaderLength + entries[removeEnd].Bytes.Length;
         if (change.Bytes is { } bytes)
         {
             var entry = new Entry(change.Key.Key, bytes);
-            if (first < end)
+            if (removeStart < removeEnd)
             {
                 // Overwrite the old version in place, and exclude it from the range that is removed below.
-                entries[first] = entry;
-                first++;
+                entries[removeStart] = entry;
+                removeStart++;
             }
             else
             {
-                entries.Insert(first, entry);
+                entries.Insert(removeStart, entry);
             }
             Length += change.Length;
         }
 
-        entries.RemoveRange(first, end - first);
+        entries.RemoveRange(removeStart, removeEnd - removeStart);
         Invariant.That(Length <= MaxLength);
     }
 

@@ -44,15 +44,15 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
 
     private readonly NodeId _self;
     private readonly LockOutbox _outbox;
-    private readonly DelegatedNames _delegated = new();
+    private readonly DelegatedNames _delegatedNames = new();
     private readonly OpenMasterTracker _openMasters;
     private readonly OwnLockTable _locks = new();
     private readonly PendingLockRequests _pendingRequests;
     private readonly LockClients _clients;
-    private readonly PendingReleases _releases;
+    private readonly PendingReleases _heldReleaseReplies;
     private readonly LockPurges _purges;
     private readonly LocalLockLister _localLister;
-    private readonly LockListQueries _lists = new();
+    private readonly LockListQueries _listQueries = new();
 
     // Messages of a view that this node has not installed yet, or that must wait until its lease is confirmed.
     private readonly List<(NodeId From, LockMessage Message)> _deferredMessages = [];
@@ -74,11 +74,11 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         _outbox = new LockOutbox(self);
         _openMasters = new OpenMasterTracker();
         _pendingRequests = new PendingLockRequests(
-            _locks, _outbox, _openMasters, _delegated, _lease, configuration.Timing.Token);
-        _releases = new PendingReleases(_outbox);
-        _clients = new LockClients(_locks, _pendingRequests, _releases, _context);
-        _purges = new LockPurges(_locks, _pendingRequests, _releases, _context);
-        _localLister = new LocalLockLister(self, _locks, _delegated, _context);
+            _locks, _outbox, _openMasters, _delegatedNames, _lease, configuration.Timing.Token);
+        _heldReleaseReplies = new PendingReleases(_outbox);
+        _clients = new LockClients(_locks, _pendingRequests, _heldReleaseReplies, _context);
+        _purges = new LockPurges(_locks, _pendingRequests, _heldReleaseReplies, _context);
+        _localLister = new LocalLockLister(self, _locks, _delegatedNames, _context);
     }
 
     public static ComponentKind Kind { get; } = new("locks", "mastered", Family: 13)
@@ -93,7 +93,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
             CancelLock.Wire, ReleaseLock.Wire, OpenLockspace.Wire, PurgeLocks.Wire, LocksPurged.Wire, PurgeWanted.Wire,
             PurgeDone.Wire,
         ],
-        Hears = [.. Tenure.Events, typeof(LeaveBegun), typeof(CallEnded), typeof(Reconfigured)],
+        Hears = [.. Tenure.SubscribedEvents, typeof(LeaveBegun), typeof(CallEnded), typeof(Reconfigured)],
         Raises = [typeof(LockMasterOpened), typeof(LockspaceUsed), typeof(DeadlockEnded)],
         Commands =
         [
@@ -113,7 +113,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         GrantsGauge.CreateValue(_pendingRequests.Grants),
         DeadlocksGauge.CreateValue(_localLister.Deadlocks),
         MasteredGauge.CreateValue(_viewState?.NameCount ?? 0),
-        new("names delegated to this node", _delegated.Count),
+        new("names delegated to this node", _delegatedNames.Count),
     ];
 
     public IEnumerable<string> Warnings => this.GetFindingTexts();
@@ -124,8 +124,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         {
             // Explain why locks are not granted, but only if a client is waiting for one.
             if (WaitingCount == 0) return [];
-            if (!AwaitedNodes.IsEmpty) return [AwaitsFencingFinding.Of(string.Join(' ', NamesOf(AwaitedNodes)))];
-            return _lease.IsValid ? [] : [AwaitsLeaseFinding.Of()];
+            if (!AbsentLockHolders.IsEmpty) return [AwaitsFencingFinding.Of(string.Join(' ', NamesOf(AbsentLockHolders)))];
+            return _lease.MayClientsHold ? [] : [AwaitsLeaseFinding.Of()];
         }
     }
 
@@ -135,7 +135,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     /// The nodes outside the view whose clients may still hold locks, because their leases may not have ended. No lock
     /// is granted while there is such a node. A node that never was in a view has no locks.
     /// </summary>
-    private NodeSet AwaitedNodes
+    private NodeSet AbsentLockHolders
     {
         get
         {
@@ -203,12 +203,12 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         }
 
         // At a protocol level without locks, the other members cannot be asked for theirs.
-        if (_isProtocolLevelTooLow) _lists.AnswerWithLocalLocks(_localLister, input.Now, effects);
+        if (_isProtocolLevelTooLow) _listQueries.AnswerWithLocalLocks(_localLister, input.Now, effects);
 
         // This node opens as a master once it has every member's locks, and no other node can hold any.
-        if (_viewState is { IsReadyToOpen: true } && _isQuorate && AwaitedNodes.IsEmpty) _viewState.Open(effects);
+        if (_viewState is { IsReadyToOpen: true } && _isQuorate && AbsentLockHolders.IsEmpty) _viewState.Open(effects);
         HandleOwnMessages(effects);
-        _releases.SendConfirmedReplies(effects);
+        _heldReleaseReplies.SendConfirmedReplies(effects);
     }
 
     private void OnReconfigured(Reconfigured changed)
@@ -222,9 +222,9 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         state.Add("locks of programs here", Locks);
         state.Add("programs that wait", WaitingCount);
         state.Add("names mastered here", _viewState?.NameCount ?? 0);
-        state.Add("names delegated to this node", _delegated.Count);
+        state.Add("names delegated to this node", _delegatedNames.Count);
         state.Add("grants locks", _viewState?.IsOpen == true);
-        state.Add("nodes that must be off before that", AwaitedNodes);
+        state.Add("nodes that must be off before that", AbsentLockHolders);
         foreach (var ownLock in _locks.All)
             state.Add(
                 $"lock {ownLock.Number}{(ownLock.AcquireRequest.Owner == "" ? "" : " of ")}"
@@ -250,7 +250,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 _viewState?.ForgetInheritedValues();
                 break;
             case ClientLeaseChange.Confirmed:
-                _pendingRequests.SendWaiting(_locks.All, now, effects);
+                _pendingRequests.SendUnsentRequests(_locks.All, now, effects);
                 HandleDeferredMessages(now, effects);
                 break;
         }
@@ -275,20 +275,20 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
     {
         Invariant.That(view.Contains(_self));
         _outbox.Clear();
-        _releases.OnNewView(effects);
+        _heldReleaseReplies.OnNewView(effects);
         _openMasters.StartView(view.Id, _context.Configuration.Timing.Join);
 
         // A node that leaves, or whose lease has ended, passes no lock values on to the new masters. The other nodes
         // may have granted these locks without it, so its values may be outdated.
-        var mustForgetValues = _clients.IsLeaving || !_lease.IsValid;
+        var mustForgetValues = _clients.IsLeaving || !_lease.MayClientsHold;
         var inheritedValues = mustForgetValues ? [] : _viewState?.ValuesForNextView ?? [];
-        _delegated.Clear();
-        _viewState = new LockViewState(view, inheritedValues, _outbox, _delegated, _context.Configuration.Timing.Join);
+        _delegatedNames.Clear();
+        _viewState = new LockViewState(view, inheritedValues, _outbox, _delegatedNames, _context.Configuration.Timing.Join);
         _pendingRequests.StartView(view, now, effects);
         _purges.AbortAll(effects);
-        _lists.Begin(view, effects);
+        _listQueries.Begin(view, effects);
         HandleDeferredMessages(now, effects);
-        Invariant.That(!_viewState.IsOpen && _delegated.Count == 0);
+        Invariant.That(!_viewState.IsOpen && _delegatedNames.Count == 0);
     }
 
     private void HandleDeferredMessages(Instant now, Effects effects)
@@ -336,7 +336,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
             case LocksDecided decided:
                 OnDecisions(from, decided, _viewState, now, effects);
                 break;
-            case NameRecalled recalled when _delegated.IsDelegatedBy(recalled.Name, recalled.Delegation):
+            case NameRecalled recalled when _delegatedNames.IsDelegatedBy(recalled.Name, recalled.Delegation):
                 Invariant.That(from == LockMasterSelector.MasterOf(recalled.Name, _viewState.View));
                 _viewState.ReturnDelegatedName(recalled.Name, effects);
                 break;
@@ -346,7 +346,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 effects.Send(from, new LockListTold(request.View, request.Number, _localLister.List(request, now)));
                 break;
             case LockListTold response:
-                _lists.OnAnswer(from, response, NamesOf(AwaitedNodes), effects);
+                _listQueries.OnAnswer(from, response, NamesOf(AbsentLockHolders), effects);
                 break;
             case DeadlockFound found:
                 if (_pendingRequests.FindWaiting(found.Number, requestNumber: found.Turn) is not { } victim) break;
@@ -389,7 +389,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 LockKey.IsValidKey(recalled.Name) && LockMasterSelector.MasterOf(recalled.Name, view) == from,
             MasterOpen => _openMasters.HasAsked(from),
             LockReceipt receipt => _outbox.IsExpectedReceipt(from, receipt),
-            LockListTold response => _lists.IsExpectedAnswer(from, response),
+            LockListTold response => _listQueries.IsExpectedAnswer(from, response),
             PurgeDone done => _purges.IsExpectedAnswer(from, done),
             DeadlockSuspected => _self == view.Coordinator,
             DeadlockFound => from == view.Coordinator,
@@ -448,7 +448,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 _clients.OnRequest(request, now, effects);
                 break;
             case ListLocks list:
-                _lists.Begin(list, effects);
+                _listQueries.Begin(list, effects);
                 break;
             case LockPatienceOver over:
                 _pendingRequests.OnTimeout(over, effects);
@@ -458,7 +458,7 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
                 break;
             case CallEnded ended:
                 _clients.OnCallEnded(ended, effects);
-                _lists.OnCallEnded(ended.Call);
+                _listQueries.OnCallEnded(ended.Call);
                 break;
         }
     }

@@ -20,7 +20,7 @@ namespace Ocf.Locks;
 /// </remarks>
 /// <param name="inheritedValues">The lock values that this node knows as the master of names in earlier views.</param>
 internal sealed class LockViewState(
-    View view, IReadOnlyList<BroughtValue> inheritedValues, LockOutbox outbox, DelegatedNames delegated,
+    View view, IReadOnlyList<BroughtValue> inheritedValues, LockOutbox outbox, DelegatedNames delegatedNames,
     TimeSpan retryInterval)
 {
     // Created on first use, because most views of most clusters never see a lock.
@@ -58,13 +58,13 @@ internal sealed class LockViewState(
         }
     }
 
-    private LockMaster Master => _master ??= new LockMaster(view, outbox, delegated);
+    private LockMaster Master => _master ??= new LockMaster(view, outbox, delegatedNames);
 
     private LockCollector Collector => _collector ??= new LockCollector(view, retryInterval);
 
     private LockHandover Handover => _handover ??= new LockHandover(view, inheritedValues);
 
-    private DeadlockDetector Deadlocks =>
+    private DeadlockDetector DeadlockSearch =>
         field ??= new DeadlockDetector(view, PendingLockRequests.DeadlockSuspicionDelay);
 
     /// <summary>
@@ -76,10 +76,10 @@ internal sealed class LockViewState(
     public void Open(Effects effects)
     {
         Invariant.That(IsReadyToOpen);
-        var (stale, witnessed) = Master.Open(effects);
+        var (staleValueCount, witnessedValueCount) = Master.Open(effects);
         Invariant.That(!_requesters.IsEmpty && (_requesters - view.Nodes).IsEmpty);
         effects.Send(_requesters, new MasterOpen(view.Id));
-        effects.Raise(new LockMasterOpened(view.Id, NameCount, stale, witnessed));
+        effects.Raise(new LockMasterOpened(view.Id, NameCount, staleValueCount, witnessedValueCount));
     }
 
     /// <summary>Handles a local client's request for a name that this node decides.</summary>
@@ -121,7 +121,7 @@ internal sealed class LockViewState(
 
     /// <summary>Whether a grant has a token of this view, and delegates no name that this node already has.</summary>
     public bool IsConsistent(LockNews grant) =>
-        Master.IsValidToken(grant.Token) && !delegated.Contains(grant.Delegated);
+        Master.IsValidToken(grant.Token) && !delegatedNames.Contains(grant.Delegated);
 
     /// <summary>
     /// Handles a member's message to this node as a master, or its request for this node's locks and waits.
@@ -159,14 +159,14 @@ internal sealed class LockViewState(
                 break;
             case DeadlockSuspected:
                 Invariant.That(view.Coordinator == outbox.Self);
-                Deadlocks.OnSuspected(now, effects);
+                DeadlockSearch.OnSuspected(now, effects);
                 break;
             case WaitsWanted request:
                 effects.Send(from,
                     new WaitsTold(view.Id, request.Round, DescribeForDeadlockSearch(locks.All, now), ListWaits()));
                 break;
             case WaitsTold response:
-                Deadlocks.OnWaitsReported(now, from, response, effects);
+                DeadlockSearch.OnWaitsReported(now, from, response, effects);
                 break;
         }
     }

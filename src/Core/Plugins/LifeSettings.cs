@@ -28,47 +28,47 @@ public static class LifeSettings
     /// Returns the paths of the settings that differ and need a restart, in a cluster at the given protocol level.
     /// </summary>
     internal static IReadOnlyList<string> FindRestartSettings(
-        ClusterConfiguration now, ClusterConfiguration next, int level)
+        ClusterConfiguration current, ClusterConfiguration next, int level)
     {
-        var paths = FindRestartSettingsAtLevelTwo(now, next);
+        var paths = FindRestartSettingsAtLevelTwo(current, next);
 
         // The strict result stands if a node may run an earlier release, if a plug-in may rely on the restarts of such
         // a release, or if the change renumbers nodes or takes the majority from the current members.
         var usesStrictRules =
-            level < FeatureLevel.ChangesInView || HasPlugin(now) || RenumbersNodes(now, next) || LosesQuorum(now, next);
+            level < FeatureLevel.ChangesInView || HasPlugin(current) || RenumbersNodes(current, next) || WouldLoseMajority(current, next);
         if (usesStrictRules) return paths;
 
         // The test is made in both directions, because a node or device may exist in only one of the configurations.
         return [.. paths.Where(
-            path => !CanChangeWithoutRestart(path, now, next) && !CanChangeWithoutRestart(path, next, now))];
+            path => !CanChangeWithoutRestart(path, current, next) && !CanChangeWithoutRestart(path, next, current))];
     }
 
     /// <summary>
     /// Whether a setting for which the strict rules demand a restart can change in a running node after all. The
     /// "remaining" nodes are those that both configurations have. Their fence devices must stay the same.
     /// </summary>
-    private static bool CanChangeWithoutRestart(string path, ClusterConfiguration first, ClusterConfiguration second)
+    private static bool CanChangeWithoutRestart(string path, ClusterConfiguration configuration, ClusterConfiguration other)
     {
-        var remainingNodes = first.AllNodes & second.AllNodes;
+        var remainingNodes = configuration.AllNodes & other.AllNodes;
 
         // Disarming and topology changes are possible if every remaining node keeps its watchdog.
         if (path == "properties.fencing-disarmed" || path.StartsWith("fencing-topology.", StringComparison.Ordinal))
-            return remainingNodes.Select(node => first.FindWatchdog(node)?.Id == second.FindWatchdog(node)?.Id)
+            return remainingNodes.Select(node => configuration.FindWatchdog(node)?.Id == other.FindWatchdog(node)?.Id)
                 .All(keepsWatchdog => keepsWatchdog);
 
         // Quorum options, cluster properties, and the votes and number of a node can always change.
         if (path.Split('.') is ["quorum", _] or ["properties", _] or ["nodes", .., "votes" or "number"]) return true;
 
         // A node's setting 'remote' needs no restart if it differs only because that node is added or removed.
-        var addedOrRemoved = first.AllNodes - remainingNodes;
-        if (addedOrRemoved.Select(first.NameOf).Any(name => path == $"nodes.{name}.remote")) return true;
-        return first.Fencing.Any(device => device.Owns(path) && CanDeviceChangeWithoutRestart(device));
+        var addedOrRemoved = configuration.AllNodes - remainingNodes;
+        if (addedOrRemoved.Select(configuration.NameOf).Any(name => path == $"nodes.{name}.remote")) return true;
+        return configuration.Fencing.Any(device => device.Owns(path) && CanDeviceChangeWithoutRestart(device));
 
         // The device must keep its targets among the remaining nodes. If it fences none of them, any of its settings
         // may change. Otherwise only its list of targets and its delay may.
         bool CanDeviceChangeWithoutRestart(FencingDevice device)
         {
-            var otherTargets = second.Fencing.FirstOrDefault(each => each.Id == device.Id)?.Targets ?? NodeSet.Empty;
+            var otherTargets = other.Fencing.FirstOrDefault(each => each.Id == device.Id)?.Targets ?? NodeSet.Empty;
             if ((device.Targets & remainingNodes) != (otherTargets & remainingNodes)) return false;
             if (!otherTargets.Overlaps(remainingNodes)) return true;
             var pathWithinDevice = path[$"fencing.{device.Id}.".Length..];
@@ -81,8 +81,8 @@ public static class LifeSettings
     /// because it goes on using the old votes until an added node is present. Several nodes could not agree on when to
     /// switch to the new votes.
     /// </summary>
-    private static bool LosesQuorum(ClusterConfiguration now, ClusterConfiguration next) =>
-        now.MemberNodes.Count > 1 && !new Votes(next.Nodes).IsMajority(now.MemberNodes);
+    private static bool WouldLoseMajority(ClusterConfiguration current, ClusterConfiguration next) =>
+        current.MemberNodes.Count > 1 && !new Votes(next.Nodes).IsMajority(current.MemberNodes);
 
     private static bool HasPlugin(ClusterConfiguration cluster) =>
         Composition.For(cluster).Any(kind => !Composition.Kinds.Contains(kind));
@@ -104,14 +104,14 @@ public static class LifeSettings
     /// Returns the differing settings that need a restart under the stricter rules of protocol level 2.
     /// </summary>
     private static IReadOnlyList<string> FindRestartSettingsAtLevelTwo(
-        ClusterConfiguration now, ClusterConfiguration next)
+        ClusterConfiguration current, ClusterConfiguration next)
     {
         var paths = new SortedSet<string>(StringComparer.Ordinal);
-        var nodeChangeNeedsRestart = DoesNodeChangeNeedRestart(now, next) || DoesNodeChangeNeedRestart(next, now);
-        AddRestartSettings(now, next, nodeChangeNeedsRestart, paths);
-        AddRestartSettings(next, now, nodeChangeNeedsRestart, paths);
-        var haveSamePlugins = now.Plugins?.Folder == next.Plugins?.Folder
-            && (now.Plugins?.Licenses ?? []).SequenceEqual(next.Plugins?.Licenses ?? []);
+        var nodeChangeNeedsRestart = DoesNodeChangeNeedRestart(current, next) || DoesNodeChangeNeedRestart(next, current);
+        AddRestartSettings(current, next, nodeChangeNeedsRestart, paths);
+        AddRestartSettings(next, current, nodeChangeNeedsRestart, paths);
+        var haveSamePlugins = current.Plugins?.Folder == next.Plugins?.Folder
+            && (current.Plugins?.Licenses ?? []).SequenceEqual(next.Plugins?.Licenses ?? []);
         if (!haveSamePlugins) paths.Add("plugins");
         return [.. paths];
     }

@@ -48,8 +48,8 @@ internal sealed class FindingsExchange(ManagerView view)
     {
         if (_pendingQuery.View != view.Id || now >= _pendingQuery.Until)
             _pendingQuery = (view.Id, NodeSet.Empty, now + view.Configuration.Timing.Token);
-        var unasked = nodes - _pendingQuery.Nodes;
-        if (!unasked.IsEmpty) effects.Send(unasked, new WarningsWanted());
+        var notYetAsked = nodes - _pendingQuery.Nodes;
+        if (!notYetAsked.IsEmpty) effects.Send(notYetAsked, new WarningsWanted());
         _pendingQuery.Nodes |= nodes;
     }
 

@@ -94,7 +94,7 @@ internal sealed class NodeFindings(HostFacts host)
     /// </summary>
     public IEnumerable<Finding> FindImpairedPeers(NodeSet members) => WithLocalNode(
         from watch in Stack.Components.OfType<LivenessWatch>()
-        from peer in watch.Peers
+        from peer in watch.PeerAssessments
         // Judge the peer as if its link were not one-way. That flag may be wrong, because the peer's last heartbeat may
         // predate this node's start. A link that really is one-way is still noticed, because the peer falls silent.
         where peer with { IsOneWay = false } is { Condition: PeerCondition.Alive or PeerCondition.Dead, IsWell: false }
@@ -108,28 +108,28 @@ internal sealed class NodeFindings(HostFacts host)
     /// </summary>
     public IReadOnlyList<Finding> SelectForReport(NodeSet members, int maxCount)
     {
-        Finding[] all = [.. LocalFindings, .. FindImpairedPeers(members)];
+        Finding[] allFindings = [.. LocalFindings, .. FindImpairedPeers(members)];
         // Number the findings of each code from zero, and sort by that rank. Each entry remembers its position in the
         // full list, so that the original order can be restored.
-        var groupsByCode = all.Index().GroupBy(each => each.Item.Code);
+        var groupsByCode = allFindings.Index().GroupBy(each => each.Item.Code);
         var withRankInCode = groupsByCode.SelectMany(
             sameCode => sameCode.Take(MaxPerCode).Select((entry, rank) => (Entry: entry, Rank: rank)));
         var ranked = withRankInCode.OrderBy(each => each.Rank).Select(each => each.Entry);
-        var chosen = new SortedDictionary<int, Finding>();
+        var chosenByPosition = new SortedDictionary<int, Finding>();
         var remainingLength = MaxReportLength;
 
         // If some are left out, one slot is needed for the finding that says how many.
-        var slotCount = all.Length <= maxCount ? maxCount : maxCount - 1;
+        var slotCount = allFindings.Length <= maxCount ? maxCount : maxCount - 1;
         foreach (var (position, finding) in ranked.Take(slotCount))
         {
             var size = SizeOf(finding);
             if (size > remainingLength) continue;
-            chosen[position] = finding;
+            chosenByPosition[position] = finding;
             remainingLength -= size;
         }
-        return chosen.Count == all.Length
-            ? all
-            : [.. chosen.Values, MoreFindings.Of($"{all.Length - chosen.Count}") with { Node = LocalNodeName }];
+        return chosenByPosition.Count == allFindings.Length
+            ? allFindings
+            : [.. chosenByPosition.Values, MoreFindings.Of($"{allFindings.Length - chosenByPosition.Count}") with { Node = LocalNodeName }];
     }
 
     private static int SizeOf(Finding finding) =>
@@ -138,7 +138,7 @@ internal sealed class NodeFindings(HostFacts host)
 
     private static IEnumerable<Finding> ReadFindings(IComponent component) => component switch
     {
-        IFindingSource inspected => inspected.Findings,
+        IFindingSource source => source.Findings,
         IReported plugIn => plugIn.Warnings.Select(text => LegacyFindingConverter.FromWarning(node: "", text)),
         _ => [],
     };

@@ -30,7 +30,7 @@ public sealed class StatusBuilder
     private readonly NodeSet _members;
 
     // The nodes of the view that have reported the state of their resources.
-    private readonly NodeSet _reported;
+    private readonly NodeSet _reportedNodes;
 
     /// <param name="cluster">The configuration that the manager has applied.</param>
     /// <param name="reported">The nodes for which the manager has a current report.</param>
@@ -43,7 +43,7 @@ public sealed class StatusBuilder
         _executor = Stack.Of<IInstantiation>();
         _view = Stack.Context.IsRemote ? Stack.Of<RemoteAttachment>().View : Stack.Of<IMembership>().View;
         _members = _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
-        _reported = reported & _members;
+        _reportedNodes = reported & _members;
     }
 
     private Stack Stack => _host.Stack;
@@ -76,14 +76,14 @@ public sealed class StatusBuilder
     /// <param name="silent">The members whose reports have not arrived in time.</param>
     internal HealthFacts ReadFacts(IReadOnlyList<FindingsExchange.Report> reports, NodeSet silent)
     {
-        var targets = new ServiceTargetCalculator(_cluster);
+        var targetCalculator = new ServiceTargetCalculator(_cluster);
         var schedule = default(ClusterSchedule);
 
         // Tickets and placement are known only if all members have reported, and this node can plan.
-        if (_reported == _members
+        if (_reportedNodes == _members
             && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
         {
-            targets.MarkGroupsWithoutTicket(situation.Tickets,
+            targetCalculator.FindGroupsLackingTicket(situation.Tickets,
                 [.. Stack.Components.OfType<ITicketStates>().SelectMany(component => component.Tickets)]);
             schedule = overview.Plan.Scheduled?.Schedule;
         }
@@ -94,7 +94,7 @@ public sealed class StatusBuilder
             IsFencingDisabled: !_cluster.Properties.FencingEnabled,
             Silent: silent.Select(_cluster.NameOf),
             Warnings: [.. peerFindings.Select(LegacyFindingConverter.ToSentence)],
-            Targets: [.. targets.ListTargets(schedule)],
+            Targets: [.. targetCalculator.ListTargets(schedule)],
             Disabled: [.. _cluster.Groups
                 .SelectMany(group => ServiceTargetCalculator.ListDisabledIds(group, _manager.Decisions))],
             Databases: ReadDatabases(),
@@ -118,12 +118,12 @@ public sealed class StatusBuilder
         [
             .. from resource in _cluster.Resources
                where resource.IsDatabase
-               select DatabaseCopies.Create(resource, overview.PartialSituation, node => StateOn(node, resource.Index))
+               select DatabaseCopies.Create(resource, overview.PartialSituation, node => GetStateOn(node, resource.Index))
                    .Summarize(),
         ];
 
-        ResourceState StateOn(NodeId node, int resource) =>
-            (_reported + Self).Contains(node) ? ReadInstance(node, resource).State : ResourceState.Unknown;
+        ResourceState GetStateOn(NodeId node, int resource) =>
+            (_reportedNodes + Self).Contains(node) ? ReadInstance(node, resource).State : ResourceState.Unknown;
     }
 
     /// <summary>Builds the answer to a request. A request for selected resources gets no obstacles.</summary>
@@ -156,14 +156,14 @@ public sealed class StatusBuilder
     }
 
     private NodeSummary Summarize(NodeId node) => new(
-        _cluster.NameOf(node), _members.Contains(node), _reported.Contains(node), _manager.Standby.Contains(node),
+        _cluster.NameOf(node), _members.Contains(node), _reportedNodes.Contains(node), _manager.Standby.Contains(node),
         _manager.Maintenance.Contains(node), node.Index, _cluster.RemoteNodes.Contains(node),
         IsUnclean: _view is not null && !(_members | Stack.Of<IFencing>().KnownOff | Detached.Nodes).Contains(node),
         IsPending: _view is null && node == Self, IsDetached: (Detached.Nodes - _members).Contains(node));
 
     private IEnumerable<ResourceSummary> Summarize(ResourceGroup group, bool includesObstacle)
     {
-        var isComplete = _view is not null && _reported == _members && _manager.KnowsAll;
+        var isComplete = _view is not null && _reportedNodes == _members && _manager.KnowsAll;
         var obstacle = includesObstacle && isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
         var clone = SummarizeClone(group);
         // A disabled member also disables the members after it, so the enabled ones are a prefix of the group.
@@ -171,7 +171,7 @@ public sealed class StatusBuilder
         foreach (var (position, resource) in group.Members.Index())
         {
             var instances = new List<InstanceSummary>();
-            foreach (var node in _reported + Self)
+            foreach (var node in _reportedNodes + Self)
             {
                 var instance = ReadInstance(node, resource.Index);
                 if (instance is not { State: ResourceState.Stopped, FailCount: 0 }) instances.Add(instance);
@@ -253,10 +253,10 @@ public sealed class StatusBuilder
         if (_view is null) return [];
         var givenUp = (_manager as IPlanningManager)?.DeclaredLostNodes ?? NodeSet.Empty;
         var recoveryNodes = Stack.Components.OfType<IRecoveryCheck>().FirstOrDefault()?.AcceptingNodes ?? NodeSet.Empty;
-        var analyzer = new Waits(_cluster, Self, _members, givenUp, _manager.Decisions, recoveryNodes);
-        if (_reported == _members
+        var waitFinder = new Waits(_cluster, Self, _members, givenUp, _manager.Decisions, recoveryNodes);
+        if (_reportedNodes == _members
             && _manager is IPlanningManager { Overview: { CurrentSituation: { } situation } overview })
-            return analyzer.FindWaits(situation, overview, () => FenceHistory.Of(Stack));
+            return waitFinder.FindWaits(situation, overview, () => FenceHistory.Of(Stack));
         // What remains is the wait for quorum, which needs an absent member. A remote node does not judge it.
         if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
         var quorum = Stack.Of<IQuorum>();
@@ -264,7 +264,7 @@ public sealed class StatusBuilder
         // cluster further, and the node's warning about that history has its own remedy.
         if (quorum is { IsQuorate: true } or NodeQuorum { HasRivalHistory: true }) return [];
         var waitsForAll = quorum is NodeQuorum { IsWaiting: true };
-        return [analyzer.DescribeQuorumWait(Stack.Of<IFencing>().KnownOff, waitsForAll)];
+        return [waitFinder.DescribeQuorumWait(Stack.Of<IFencing>().KnownOff, waitsForAll)];
     }
 
     private DeviceSummary Summarize(DeviceHealth health, Instant now) => new(

@@ -62,9 +62,9 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     private bool TryAnswerLocally(Instant now, HostedRequest request, Effects effects)
     {
         if (request is not GetStatus { Only.Count: > 0 } selection) return false;
-        var local = new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).Read(selection, now);
-        if (local.Resources.Any(each => each.CompetingInstances.Any())) return false;
-        Send(request, local.Split(), effects);
+        var localStatus = new StatusBuilder(request.Host, view.Configuration, NodeSet.Empty).Read(selection, now);
+        if (localStatus.Resources.Any(each => each.CompetingInstances.Any())) return false;
+        Send(request, localStatus.Split(), effects);
         return true;
     }
 
@@ -84,16 +84,16 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     {
         for (var remaining = _waiting.Count; remaining > 0; remaining--)
         {
-            var next = _waiting.Dequeue();
-            Invariant.That(next.Round <= overview.RoundCount);
-            var silent = next.Request is GetHealthFacts ? Exchange.GetPeersSilentSince(next.Arrivals) : NodeSet.Empty;
-            if (!silent.IsEmpty) Exchange.RequestReports(now, silent, effects);
-            var hasAllReports = HasReportsAfter(next.Round) && silent.IsEmpty;
+            var waitingRequest = _waiting.Dequeue();
+            Invariant.That(waitingRequest.Round <= overview.RoundCount);
+            var silentPeers = waitingRequest.Request is GetHealthFacts ? Exchange.GetPeersSilentSince(waitingRequest.Arrivals) : NodeSet.Empty;
+            if (!silentPeers.IsEmpty) Exchange.RequestReports(now, silentPeers, effects);
+            var hasAllReports = HasReportsAfter(waitingRequest.Round) && silentPeers.IsEmpty;
             // The oldest requests come first, so they are the ones beyond the limit.
             var isWithinLimit = remaining <= MaxWaitingRequests;
-            var keepsWaiting = !hasAllReports && view.Current is not null && now < next.Due && isWithinLimit;
-            if (keepsWaiting) _waiting.Enqueue(next);
-            else Answer(next.Request, next.Arrivals, now, effects);
+            var keepsWaiting = !hasAllReports && view.Current is not null && now < waitingRequest.Due && isWithinLimit;
+            if (keepsWaiting) _waiting.Enqueue(waitingRequest);
+            else Answer(waitingRequest.Request, waitingRequest.Arrivals, now, effects);
         }
 
         // Begin another round of queries if the newest request still needs one. The coordinator (IsHead) never does.
@@ -111,12 +111,12 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     /// </summary>
     private bool HasReportsAfter(long round) => overview.HasAllReports && (view.IsHead || overview.RoundCount > round);
 
-    private void Answer(HostedRequest request, long arrivals, Instant now, Effects effects)
+    private void Answer(HostedRequest request, long reportCountAtArrival, Instant now, Effects effects)
     {
         Invariant.That(view.Members.Contains(overview.Reports.Reported));
         if (request is OrderGiven switchover)
         {
-            ChooseCandidate(switchover, now, effects);
+            ChooseTargetAndForward(switchover, now, effects);
             return;
         }
 
@@ -134,7 +134,7 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
 
         var builder = new StatusBuilder(request.Host, view.Configuration, overview.Reports.Reported);
         var facts = request is GetHealthFacts
-            ? builder.ReadFacts(Exchange.GetReportsSince(arrivals), Exchange.GetPeersSilentSince(arrivals)).Split()
+            ? builder.ReadFacts(Exchange.GetReportsSince(reportCountAtArrival), Exchange.GetPeersSilentSince(reportCountAtArrival)).Split()
             : [];
         Send(request, [.. builder.Read(status, now).Split(), .. facts], effects);
     }
@@ -143,7 +143,7 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
     /// Chooses the target of a switchover and passes the command on. The choice is made only once, so a command that is
     /// repeated in the next view does not switch back.
     /// </summary>
-    private void ChooseCandidate(OrderGiven command, Instant now, Effects effects)
+    private void ChooseTargetAndForward(OrderGiven command, Instant now, Effects effects)
     {
         // A command for an unknown group is passed on unchanged.
         if (view.Configuration.FindGroup(command.Subject) >= 0)

@@ -48,13 +48,13 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
             return;
         }
 
-        var names = NameSites(sites);
+        var siteNames = NameSites(sites);
         var arbiters = ChooseArbiters(members);
         foreach (var (name, options) in file.Tickets)
         {
             // The times are filled in from the ticket's options.
             var ticket = new ArbitratedTicket(
-                name.Value, names, arbiters, Expire: default, AcquireAfter: default, RenewalFreq: default);
+                name.Value, siteNames, arbiters, Expire: default, AcquireAfter: default, RenewalFreq: default);
             AddTicket(ticket, name, options);
         }
 
@@ -80,10 +80,10 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         }
 
         foreach (var each in sites.Except([localSite]))
-            AddRemark(each, Setup, $"replace {NameOf(each)} under 'sites' with the name of that site's cluster");
-        return sites.ConvertAll(NameOf);
+            AddRemark(each, Setup, $"replace {GetSiteName(each)} under 'sites' with the name of that site's cluster");
+        return sites.ConvertAll(GetSiteName);
 
-        string NameOf(BoothSetting site) =>
+        string GetSiteName(BoothSetting site) =>
             site == localSite ? _cluster.Name : NameSanitizer.Sanitize($"site-{site.Value}");
     }
 
@@ -111,11 +111,11 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     /// Adds a ticket with the times from its options, each raised to the minimum that Ocf needs. Whatever is changed or
     /// left out gets a remark.
     /// </summary>
-    private void AddTicket(ArbitratedTicket ticket, BoothSetting name, List<BoothSetting> options)
+    private void AddTicket(ArbitratedTicket ticket, BoothSetting nameSetting, List<BoothSetting> options)
     {
         if (options.FindLast(each => each.Key == "mode")?.Value is "manual" or "MANUAL")
         {
-            AddRemark(name, Cosmetic, $"the manual ticket {ticket.Id} needs no arbiters, so its options are left out");
+            AddRemark(nameSetting, Cosmetic, $"the manual ticket {ticket.Id} needs no arbiters, so its options are left out");
             return;
         }
 
@@ -128,23 +128,23 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
                 .Select(each => HasUnsupportedLossPolicy(each) ? each with { LossPolicy = "stop" } : each)],
         };
         var oneSecond = TimeSpan.FromSeconds(1);
-        var handoverTime = 2 * (updatedCluster.Timing.Token + updatedCluster.Timing.Consensus);
+        var coordinatorChangeTime = 2 * (updatedCluster.Timing.Token + updatedCluster.Timing.Consensus);
         // 'expire' is read twice. The default of 'renewal-freq' is half of 'expire' as written, so the first reading
         // applies no minimum. The second applies the minimum, which depends on 'renewal-freq'.
         var writtenExpire = ReadTime("expire", DefaultExpire, minimum: default, reason: "");
         var renewal = ReadTime("renewal-freq", writtenExpire / 2, oneSecond, "that is the least");
         var expire =
-            ReadTime("expire", DefaultExpire, renewal + handoverTime, "a lease must outlast a change of coordinator");
+            ReadTime("expire", DefaultExpire, renewal + coordinatorChangeTime, "a lease must outlast a change of coordinator");
         ticket = ticket with { Expire = expire, RenewalFreq = renewal };
-        if (FindObstacle(ticket) is { } obstacle)
+        if (ExplainWhyNotArbitrable(ticket) is { } obstacle)
         {
-            AddRemark(name, Quorum, $"the arbitration of {ticket.Id} is left out: {obstacle}");
+            AddRemark(nameSetting, Quorum, $"the arbitration of {ticket.Id} is left out: {obstacle}");
             return;
         }
 
         foreach (var each in _cluster.Tickets.Where(HasUnsupportedLossPolicy))
             AddRemark(
-                name, Fencing, $"loss-policy={each.LossPolicy} of '{each.Id}' became 'stop': arbiters rely on that");
+                nameSetting, Fencing, $"loss-policy={each.LossPolicy} of '{each.Id}' became 'stop': arbiters rely on that");
         var acquireAfter = ReadTime(
             "acquire-after", defaultValue: default, TicketsText.GetMinAcquireAfter(ticket, updatedCluster).Time,
             "a site may need that long to stop the resources; use the longest value at all sites");
@@ -153,7 +153,7 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
                 [.. updatedCluster.ArbitratedTickets, ticket with { AcquireAfter = acquireAfter }] };
 
         bool HasUnsupportedLossPolicy(TicketConstraint each) =>
-            each.Ticket == name.Value && each.LossPolicy is "freeze" or TicketConstraint.Fences;
+            each.Ticket == nameSetting.Value && each.LossPolicy is "freeze" or TicketConstraint.Fences;
 
         // Returns the time of an option, or the default if it is missing or invalid, but at least the minimum.
         TimeSpan ReadTime(string key, TimeSpan defaultValue, TimeSpan minimum, string reason)
@@ -168,13 +168,13 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
             }
 
             if (time >= minimum) return time;
-            AddRemark(setting ?? name, Operation, $"{key} of {name.Value} became {TimeText.Write(minimum)}: {reason}");
+            AddRemark(setting ?? nameSetting, Operation, $"{key} of {nameSetting.Value} became {TimeText.Write(minimum)}: {reason}");
             return minimum;
         }
     }
 
     /// <summary>Returns why the ticket cannot be arbitrated, or null if it can.</summary>
-    private string? FindObstacle(ArbitratedTicket ticket)
+    private string? ExplainWhyNotArbitrable(ArbitratedTicket ticket)
     {
         if (_cluster.FindArbitratedTicket(ticket.Id) is not null) return "an earlier line defines that ticket";
         if (_cluster.ArbitratedTickets.Count == ArbitratedTicket.MaxCount)

@@ -77,11 +77,11 @@ public static class ClusterDoctor
             corosync is { } corosyncSource ? new CorosyncFile(corosyncSource.Name, corosyncSource.Text) : null;
         var files = new ClusterFiles(root, corosyncFile, tools);
         var model = new ClusterModel(input) { Tools = tools, NodeAddresses = [.. files.Corosync?.NodeAddresses ?? []] };
-        var places = new CibPlaces(files, input);
+        var locator = new CibPlaces(files, input);
         return
         [
             .. from check in Checks
-               from finding in check.FindInModel(model).Select(places.Locate).Concat(check.FindInFiles(files))
+               from finding in check.FindInModel(model).Select(locator.Locate).Concat(check.FindInFiles(files))
                let file = finding.File == "" ? cib.Name : finding.File
                orderby file != cib.Name, finding.Line, finding.Column
                select finding with { File = file, Kind = check.Kind },

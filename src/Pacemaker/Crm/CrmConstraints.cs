@@ -17,7 +17,7 @@ internal static partial class CrmConstraints
     /// </summary>
     private const string SetMark = "_rsc_set_";
 
-    private static readonly string[] Kinds = ["Mandatory", "Optional", "Serialize"];
+    private static readonly string[] OrderKinds = ["Mandatory", "Optional", "Serialize"];
     private static readonly string[] Roles = ["Started", "Stopped", "Master", "Slave", "Promoted", "Unpromoted"];
     private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
 
@@ -67,7 +67,7 @@ internal static partial class CrmConstraints
             var score = CrmRules.ParseScore(label);
             var kind = score switch
             {
-                null => RequireOneOf(Kinds, label.Name, label),
+                null => RequireOneOf(OrderKinds, label.Name, label),
                 "INFINITY" => "Mandatory",
                 "0" => "Optional",
                 _ => null,
@@ -171,12 +171,12 @@ internal static partial class CrmConstraints
                 throw word.Fault($"expected a resource, not {word.DisplayText}");
             else
             {
-                var (id, value) = SplitQualifier(word, qualifier);
+                var (id, roleOrAction) = SplitQualifier(word, qualifier);
                 // All resources of a set have the same role or action, so a different one begins a new set.
-                if (set is null || set.Attribute(qualifier)?.Value != value)
+                if (set is null || set.Attribute(qualifier)?.Value != roleOrAction)
                 {
                     set = word.Element(
-                        "resource_set", (qualifier, value), ("sequential", openBracket is null ? null : "false"),
+                        "resource_set", (qualifier, roleOrAction), ("sequential", openBracket is null ? null : "false"),
                         ("require-all", openBracket?.Text == "[" ? "false" : null));
                     constraint.Add(set);
                 }

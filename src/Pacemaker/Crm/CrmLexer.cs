@@ -8,8 +8,8 @@ namespace Ocf.Pacemaker;
 /// tolerates prompts, colours, no-break spaces, doubled line breaks, and backslashes that were lost or are followed by
 /// blanks.
 /// </summary>
-/// <param name="firstLine">The line number at which the text begins in its file.</param>
-internal sealed partial class CrmLexer(string text, int firstLine = 1)
+/// <param name="firstLineNumber">The line number at which the text begins in its file.</param>
+internal sealed partial class CrmLexer(string text, int firstLineNumber = 1)
 {
     private readonly string[] _lines = PastedText.Lines(text);
 
@@ -25,7 +25,7 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     /// <summary>Whether only a backslash and blanks remain, so that the statement continues on the next line.</summary>
     private bool IsAtContinuation => RestOfLine is ['\\', .. var blanks] && blanks.IsWhiteSpace();
 
-    public IEnumerable<CibStatement> Read()
+    public IEnumerable<CibStatement> ReadStatements()
     {
         var words = new List<CibWord>(); // The words of the statement that is being collected.
         var isContinued = false; // Whether the previous line with content ended with a backslash.
@@ -74,7 +74,7 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     private CibWord ReadRestOfLine()
     {
         var word = new CibWord(
-            RestOfLine.TrimEnd().TrimEnd('\\').ToString(), _lineIndex + firstLine, _position + 1, UnquotedLength: 0);
+            RestOfLine.TrimEnd().TrimEnd('\\').ToString(), _lineIndex + firstLineNumber, _position + 1, UnquotedLength: 0);
         // Advance by at least one character. The word is empty if only backslashes remain, and the caller would then
         // loop forever.
         _position += Math.Max(1, word.Text.Length);
@@ -85,7 +85,7 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     private CibWord ReadWord()
     {
         var word = new StringBuilder();
-        var line = _lineIndex + firstLine;
+        var line = _lineIndex + firstLineNumber;
         var column = _position + 1;
         // The number of characters before the first quote. It keeps the maximum value if the word has no quote.
         var unquotedPrefixLength = int.MaxValue;
@@ -94,7 +94,7 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
             _position++;
             if (PastedText.IsTypographic(next))
                 throw new CibFault(
-                    _lineIndex + firstLine, _position, "this is a typographic quote or dash; write a plain one");
+                    _lineIndex + firstLineNumber, _position, "this is a typographic quote or dash; write a plain one");
             if (next is '"' or '\'')
             {
                 unquotedPrefixLength = Math.Min(unquotedPrefixLength, word.Length);
@@ -115,7 +115,7 @@ internal sealed partial class CrmLexer(string text, int firstLine = 1)
     /// <summary>Appends the text up to the closing quote. The opening quote has been consumed already.</summary>
     private void ReadQuoted(StringBuilder word, char quote)
     {
-        var line = _lineIndex + firstLine;
+        var line = _lineIndex + firstLineNumber;
         var column = _position;
         while (RestOfLine is [var next, ..])
         {

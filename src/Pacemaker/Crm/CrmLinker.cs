@@ -33,26 +33,26 @@ internal static class CrmLinker
         ResolveReferences(configuration);
     }
 
-    private static string IdOf(XElement element) => element.Attribute("id")?.Value ?? "";
+    private static string GetId(XElement element) => element.Attribute("id")?.Value ?? "";
 
     /// <summary>Moves each resource into the group, clone or bundle that refers to it.</summary>
     private static void NestMembers(XElement resources)
     {
-        var all = resources.Elements().ToList();
-        var byId = all.ToLookup(IdOf);
+        var allResources = resources.Elements().ToList();
+        var byId = allResources.ToLookup(GetId);
         // A reference is a placeholder that the parser has put where a container names a member. It can also be a copy:
         // a container that is printed as XML repeats its members, which also have statements of their own.
-        var references = all.Elements().Where(IsReference).ToList();
+        var references = allResources.Elements().Where(IsReference).ToList();
         // Detach all resources. After that, a resource has a parent only once it has been moved into a container.
         resources.RemoveNodes();
         foreach (var reference in references)
         {
             var word = CibWord.SourceOf(reference);
-            var id = IdOf(reference);
+            var id = GetId(reference);
             var containerKind = reference.Parent?.Name.LocalName;
             var member = byId[id].FirstOrDefault() ?? throw word.Fault($"no statement defines the resource '{id}'");
             if (member.Parent is { } currentContainer)
-                throw word.Fault($"'{id}' is part of '{IdOf(currentContainer)}' already");
+                throw word.Fault($"'{id}' is part of '{GetId(currentContainer)}' already");
             // Any container may hold a primitive, and a clone (formerly "master") may also hold a group.
             var memberKind = $"{member.Name}";
             var isPrimitiveInContainer = memberKind == "primitive" && containerKind != "primitive";
@@ -62,11 +62,11 @@ internal static class CrmLinker
             reference.ReplaceWith(member);
         }
 
-        resources.Add(all.FindAll(each => each.Parent is null));
+        resources.Add(allResources.FindAll(each => each.Parent is null));
 
         bool IsReference(XElement child) =>
             child.Name == CrmResources.ReferenceElementName
-            || (child.Name.LocalName is "primitive" or "group" && byId.Contains(IdOf(child)));
+            || (child.Name.LocalName is "primitive" or "group" && byId.Contains(GetId(child)));
     }
 
     /// <summary>
@@ -102,14 +102,14 @@ internal static class CrmLinker
     /// </summary>
     public static void AddIds(XElement configuration)
     {
-        var usedIds = configuration.Descendants().Select(IdOf).ToHashSet();
+        var usedIds = configuration.Descendants().Select(GetId).ToHashSet();
         var suffix = 0;
         foreach (var element in configuration.Descendants()
             .Where(each => ElementsNeedingIds.Contains(each.Name.LocalName)))
         {
             if ((element.Attribute("id") ?? element.Attribute("id-ref")) is not null) continue;
             // The id is OWNER-NAME, where the owner is the nearest ancestor with an id. A number makes it unique.
-            var owner = element.Ancestors().Select(IdOf).FirstOrDefault(each => each != "", "cib");
+            var owner = element.Ancestors().Select(GetId).FirstOrDefault(each => each != "", "cib");
             var name = element.Attribute("name")?.Value ?? element.Name.LocalName;
             var stem = $"{owner[..Math.Min(owner.Length, MaxIdPrefixLength)]}-{name}";
             var id = stem;
@@ -124,7 +124,7 @@ internal static class CrmLinker
     /// </summary>
     private static void ResolveReferences(XElement configuration)
     {
-        var byId = configuration.Descendants().ToLookup(IdOf);
+        var byId = configuration.Descendants().ToLookup(GetId);
         var byName = configuration.Descendants("nvpair").ToLookup(each => each.Attribute("name")?.Value);
         // The total length of the copied values. It is limited, because many references can repeat one long value.
         var copiedLength = 0;
@@ -137,16 +137,16 @@ internal static class CrmLinker
             var uniquePairWithName = byName[id].Count() == 1 ? byName[id] : [];
             var candidates = elementsWithId.Concat(elementsWithId.Elements()).Concat(uniquePairWithName);
             // The target must be of the same kind as the referring element, and must not be a reference itself.
-            var found = candidates.FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
+            var target = candidates.FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
                 ?? throw word.Fault($"the text does not define '{id}'; use the output of 'cibadmin --query' instead");
-            if (IdOf(found) == "") found.SetAttributeValue("id", $"{id}-{found.Name}");
-            reference.Value = IdOf(found);
+            if (GetId(target) == "") target.SetAttributeValue("id", $"{id}-{target.Name}");
+            reference.Value = GetId(target);
             var isPairWithOwnName = element.Name == "nvpair" && element.Attribute("name") is not null;
             if (!isPairWithOwnName) continue;
             // Such a pair shares only the value, so replace its reference with a copy of that value.
             reference.Remove();
-            element.SetAttributeValue("value", found.Attribute("value")?.Value);
-            copiedLength += found.Attribute("value")?.Value.Length ?? 0;
+            element.SetAttributeValue("value", target.Attribute("value")?.Value);
+            copiedLength += target.Attribute("value")?.Value.Length ?? 0;
             if (copiedLength > CibText.MaxLength)
                 throw word.Fault("the references of the text expand to more than 4 MiB");
         }

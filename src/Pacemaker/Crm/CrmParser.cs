@@ -49,7 +49,7 @@ internal sealed class CrmParser
         }
 
         var element = ParseElement(words);
-        if (SectionOf(element) is { } section) return [(section, element)];
+        if (GetSectionName(element) is { } section) return [(section, element)];
         // An xml statement may hold a whole section. Its children are then added one by one.
         var content = element.Elements().ToList();
         element.RemoveNodes();
@@ -84,7 +84,7 @@ internal sealed class CrmParser
     /// <summary>
     /// Returns the CIB section in which an element belongs, or null if the element is itself a section.
     /// </summary>
-    private static string? SectionOf(XElement element) => element.Name.LocalName switch
+    private static string? GetSectionName(XElement element) => element.Name.LocalName switch
     {
         "node" => "nodes",
         "primitive" or "template" or "group" or "clone" or "master" or "bundle" => "resources",
@@ -110,13 +110,13 @@ internal sealed class CrmParser
         try
         {
             // Validate the XML in a first pass, before a tree is built from it.
-            using (var check = OpenReader())
+            using (var validatingReader = OpenReader())
             {
-                while (check.Read())
+                while (validatingReader.Read())
                 {
-                    if (check.Depth > MaxXmlDepth)
+                    if (validatingReader.Depth > MaxXmlDepth)
                         throw lines[0].Fault($"this XML is nested deeper than {MaxXmlDepth} levels");
-                    if (check.NodeType is not (XmlNodeType.Element or XmlNodeType.EndElement))
+                    if (validatingReader.NodeType is not (XmlNodeType.Element or XmlNodeType.EndElement))
                         throw lines[0].Fault("this XML has text between its elements; remove it");
                 }
             }

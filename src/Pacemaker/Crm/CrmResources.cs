@@ -64,10 +64,10 @@ internal static class CrmResources
             if (words.TakeKeyword("primitive") is not null) bundle.Add(ParseMemberReference(words));
             else if (words.TakeKeyword("docker", "podman", "rkt", "network", "storage") is { } keyword)
             {
-                var part = words.ParseOptions(keyword.Element(keyword.Text));
+                var settings = words.ParseOptions(keyword.Element(keyword.Text));
                 while (words.TakeKeyword(keyword.Is("network") ? "port-mapping" : "storage-mapping") is { } mapping)
-                    part.Add(words.ParseOptions(mapping.Element(mapping.Text)));
-                bundle.Add(part);
+                    settings.Add(words.ParseOptions(mapping.Element(mapping.Text)));
+                bundle.Add(settings);
             }
             else return bundle;
         }
@@ -76,13 +76,13 @@ internal static class CrmResources
     /// <summary>Adds a monitor to an earlier primitive: <c>monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]</c>.</summary>
     public static void ApplyMonitor(CibStatement words, Func<string, XElement?> findResource)
     {
-        var word = words.TakeName("a resource");
-        var resourceAndRole = word.Text.Split(':', 2);
+        var resourceWord = words.TakeName("a resource");
+        var resourceAndRole = resourceWord.Text.Split(':', 2);
         var intervalAndTimeout = words.TakeName("an interval").Text.Split(':', 2);
         words.RequireEnd();
         if (findResource(resourceAndRole[0]) is not { Name.LocalName: "primitive" } primitive)
-            throw word.Fault($"no primitive {word.DisplayText} is defined before this line");
-        GetOrAddOperations(primitive, word).Add(word.Element(
+            throw resourceWord.Fault($"no primitive {resourceWord.DisplayText} is defined before this line");
+        GetOrAddOperations(primitive, resourceWord).Add(resourceWord.Element(
             "op", ("name", "monitor"), ("role", resourceAndRole.ElementAtOrDefault(1)),
             ("interval", intervalAndTimeout[0]),
             ("timeout", intervalAndTimeout.ElementAtOrDefault(1))));
@@ -94,14 +94,14 @@ internal static class CrmResources
     /// </summary>
     public static void ApplyModgroup(CibStatement words, Func<string, XElement?> findResource)
     {
-        var name = words.TakeName("a group");
+        var groupName = words.TakeName("a group");
         var isAddition = words.Require("add", "remove").Is("add");
         var member = words.TakeName("a resource");
         var position = isAddition ? words.TakeKeyword("after", "before") : null;
         var neighbour = position is null ? null : words.TakeName("a member of the group");
         words.RequireEnd();
-        if (findResource(name.Text) is not { Name.LocalName: "group" } group)
-            throw name.Fault($"no group {name.DisplayText} is defined before this line");
+        if (findResource(groupName.Text) is not { Name.LocalName: "group" } group)
+            throw groupName.Fault($"no group {groupName.DisplayText} is defined before this line");
 
         var members =
             group.Elements().Where(each => each.Name.LocalName is ReferenceElementName or "primitive").ToList();
@@ -112,7 +112,7 @@ internal static class CrmResources
         else RequireMember(neighbour).AddBeforeSelf(added);
 
         XElement RequireMember(CibWord id) => members.Find(each => each.AttributeText("id") == id.Text)
-            ?? throw id.Fault($"{id.DisplayText} is not a member of {name.DisplayText}");
+            ?? throw id.Fault($"{id.DisplayText} is not a member of {groupName.DisplayText}");
     }
 
     private static XElement ParseMemberReference(CibStatement words)

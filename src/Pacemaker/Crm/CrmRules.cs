@@ -64,24 +64,24 @@ internal static class CrmRules
     /// </summary>
     private static XElement ParseExpression(CibStatement words)
     {
-        var first = words.TakeName("an expression, such as '#uname eq NODE'");
-        if (first.Is("date")) return ParseDateExpression(first, words);
-        if (first.Is("defined", "not_defined"))
-            return first.Element(
-                "expression", ("operation", first.Text), ("attribute", words.TakeName("an attribute").Text));
+        var firstWord = words.TakeName("an expression, such as '#uname eq NODE'");
+        if (firstWord.Is("date")) return ParseDateExpression(firstWord, words);
+        if (firstWord.Is("defined", "not_defined"))
+            return firstWord.Element(
+                "expression", ("operation", firstWord.Text), ("attribute", words.TakeName("an attribute").Text));
         var comparison = words.TakeIf(IsComparison)?.Text.Split(':')
             ?? throw words.Expected("lt, gt, lte, gte, eq or ne");
         var value = words.Take("a value").Text;
 
         // A value of the form param{NAME} or meta{NAME} refers to a parameter or meta-attribute of the resource.
-        var source = value.Split('{') is [("param" or "meta") and var prefix, [.., '}']] ? prefix : null;
-        var operand = source is null ? value : value[(source.Length + 1)..^1]; // The NAME between the braces.
+        var valueSource = value.Split('{') is [("param" or "meta") and var prefix, [.., '}']] ? prefix : null;
+        var operand = valueSource is null ? value : value[(valueSource.Length + 1)..^1]; // The NAME between the braces.
 
         // The comparison is [OPERATOR] or [TYPE, OPERATOR].
         var valueType = comparison is [var type, _] ? type : null;
-        return first.Element(
-            "expression", ("operation", comparison[^1]), ("attribute", first.Text), ("type", valueType),
-            ("value-source", source), ("value", operand));
+        return firstWord.Element(
+            "expression", ("operation", comparison[^1]), ("attribute", firstWord.Text), ("type", valueType),
+            ("value-source", valueSource), ("value", operand));
     }
 
     /// <summary>Whether the word has the form <c>[TYPE:]OPERATOR</c>, such as <c>eq</c> or <c>number:gt</c>.</summary>
@@ -107,12 +107,12 @@ internal static class CrmRules
 
         // "start" and "end" are attributes of the expression. Parts such as "hours" go into a child element: the
         // duration of a range, or the date_spec of a recurring time.
-        var parts = kind.Element(operation == "in_range" ? "duration" : operation);
+        var datePartsElement = kind.Element(operation == "in_range" ? "duration" : operation);
         while (words.TakePair([.. DateParts, "start", "end"]) is { } pair)
-            pair.SetOn(pair.Name is "start" or "end" ? date : parts);
-        var hasOnlyOperation = date.Attributes().Count() == 1;
-        if (parts.HasAttributes) date.Add(parts);
-        else if (hasOnlyOperation) throw words.Expected("a date, such as start=2030-01-01 or hours=9-16");
+            pair.SetOn(pair.Name is "start" or "end" ? date : datePartsElement);
+        var lacksStartAndEnd = date.Attributes().Count() == 1;
+        if (datePartsElement.HasAttributes) date.Add(datePartsElement);
+        else if (lacksStartAndEnd) throw words.Expected("a date, such as start=2030-01-01 or hours=9-16");
         return date;
     }
 }

@@ -26,15 +26,15 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// every mistake as an error.
     /// </summary>
     public static bool Recognizes(string text) =>
-        (HasCommand(text) && ShellSyntaxPattern().IsMatch(text)) || CrmSession.Recognizes(text)
+        (ContainsCrmCall(text) && ShellSyntaxPattern().IsMatch(text)) || CrmSession.Recognizes(text)
             || CibadminCommand.OccursIn(text);
 
-    public static bool HasCommand(string text) => CrmCallPattern().IsMatch(text);
+    public static bool ContainsCrmCall(string text) => CrmCallPattern().IsMatch(text);
 
     /// <summary>
     /// Whether a command could not be read and was skipped. See <see cref="CibText.HasSkippedCommands"/>.
     /// </summary>
-    public bool HasLeftOut { get; private set; }
+    public bool HasSkippedCommands { get; private set; }
 
     public void Read(string text)
     {
@@ -42,10 +42,10 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         // Take the commands of a session out of the text. What remains is read as shell commands and prose.
         if (isSession) (_sessionCommands, text) = CrmSession.Split(text);
         var script = new ShellScript(
-            ["crm", "cibadmin"], words => HasCommand(words) || CrmText.Recognizes(words), ApplyShellCommand, AddRemark);
+            ["crm", "cibadmin"], words => ContainsCrmCall(words) || CrmText.Recognizes(words), ApplyShellCommand, AddRemark);
         script.Read(text, isGuide: isSession);
-        ApplySessionBefore(int.MaxValue);
-        HasLeftOut |= script.HasSkippedCommands;
+        ApplySessionCommandsBefore(int.MaxValue);
+        HasSkippedCommands |= script.HasSkippedCommands;
     }
 
     private void AddRemark(CibWord place, ImportImpact impact, string message) =>
@@ -55,7 +55,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// Applies the queued session commands that come before a line, so that they and the surrounding shell commands
     /// take effect in the order of the text.
     /// </summary>
-    private void ApplySessionBefore(int line)
+    private void ApplySessionCommandsBefore(int line)
     {
         while (_sessionCommands.TryPeek(out var command) && command.Words[0].Line < line)
         {
@@ -64,7 +64,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
             if (command.Level == "configure")
             {
                 // The output of "show" repeats earlier statements, which must not count as duplicates.
-                TryApply(new CibStatement(words), isConfigure: true, mayRedefine: command.IsOutput);
+                TryApply(new CibStatement(words), isAtConfigureLevel: true, mayRedefine: command.IsOutput);
             }
             else if (command.Level == "")
             {
@@ -83,7 +83,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// <summary>Applies one call of crm or cibadmin, and returns whether it changed the configuration.</summary>
     private bool ApplyShellCommand(List<CibWord> commandLine, CibWord? hereDocument)
     {
-        ApplySessionBefore(commandLine[0].Line);
+        ApplySessionCommandsBefore(commandLine[0].Line);
         if (!commandLine[0].Text.EndsWith("cibadmin", StringComparison.Ordinal))
         {
             // Skip "crm" itself and its options.
@@ -92,7 +92,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         }
 
         return !CibadminCommand.IsQuery(commandLine)
-            && TryRead(commandLine[0], () => parser.Apply(CibadminCommand.ToStatement(commandLine, hereDocument)));
+            && TryOrWarn(commandLine[0], () => parser.Apply(CibadminCommand.ToStatement(commandLine, hereDocument)));
     }
 
     /// <summary>
@@ -100,19 +100,19 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// </summary>
     private bool ApplyArguments(List<CibWord> arguments, CibWord? hereDocument)
     {
-        var isConfigure = arguments is [var level, ..] && ConfigurePattern().IsMatch(level.Text);
-        var words = isConfigure ? arguments[1..] : arguments;
-        var input = FindStatementText(words, isConfigure, hereDocument);
+        var isAtConfigureLevel = arguments is [var level, ..] && ConfigurePattern().IsMatch(level.Text);
+        var words = isAtConfigureLevel ? arguments[1..] : arguments;
+        var statementText = FindStatementText(words, isAtConfigureLevel, hereDocument);
 
         // Without such a text, the arguments themselves are the statement.
-        if (input is null) return words is [_, ..] && TryApply(new CibStatement(words), isConfigure);
+        if (statementText is null) return words is [_, ..] && TryApply(new CibStatement(words), isAtConfigureLevel);
         var hasChanged = false;
         // The statements keep the lines that they have in the script.
-        foreach (var statement in new CrmLexer(input.Text, input.Line).Read())
+        foreach (var statement in new CrmLexer(statementText.Text, statementText.Line).ReadStatements())
         {
             // A statement in the text may itself begin with "configure".
             var withoutLevel = ConfigurePattern().IsMatch(statement.Keyword.Text) ? statement.Rest() : statement;
-            hasChanged |= TryApply(withoutLevel, isConfigure: true);
+            hasChanged |= TryApply(withoutLevel, isAtConfigureLevel: true);
         }
 
         return hasChanged;
@@ -122,26 +122,26 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// Returns the text that holds a call's statements: its here-document, or a single quoted argument. Returns null
     /// if there is no such text, as when the arguments themselves are the statement.
     /// </summary>
-    private static CibWord? FindStatementText(List<CibWord> words, bool isConfigure, CibWord? hereDocument)
+    private static CibWord? FindStatementText(List<CibWord> words, bool isAtConfigureLevel, CibWord? hereDocument)
     {
         var readsStandardInput = words is [] or [{ Text: "load" }, { Text: "update" or "replace" }, { Text: "-" }];
         if (readsStandardInput) return hereDocument;
-        return isConfigure && words is [var whole] && whole.Text.Contains(' ') ? whole : null;
+        return isAtConfigureLevel && words is [var whole] && whole.Text.Contains(' ') ? whole : null;
     }
 
     private static bool LeavesConfigurationUnchanged(CibStatement words) =>
         NonModifyingCommandPattern().IsMatch($"{words.Keyword.Text} {words.Next?.Text}");
 
     /// <summary>
-    /// Applies one statement, and returns whether it changed the configuration. <paramref name="isConfigure"/> says
+    /// Applies one statement, and returns whether it changed the configuration. <paramref name="isAtConfigureLevel"/> says
     /// whether it was given at the level <c>configure</c>. A change at another level is reported as unsupported.
     /// </summary>
-    private bool TryApply(CibStatement words, bool isConfigure, bool mayRedefine = false)
+    private bool TryApply(CibStatement words, bool isAtConfigureLevel, bool mayRedefine = false)
     {
         if (LeavesConfigurationUnchanged(words)) return false;
-        return TryRead(words.Keyword, () =>
+        return TryOrWarn(words.Keyword, () =>
         {
-            var isUnsupported = !isConfigure || words.Keyword.Is("delete", "erase", "edit", "load", "rename", "set");
+            var isUnsupported = !isAtConfigureLevel || words.Keyword.Is("delete", "erase", "edit", "load", "rename", "set");
             if (isUnsupported) throw words.Keyword.Fault(UnsupportedCommandMessage);
             parser.Apply(words, mayRedefine);
         });
@@ -151,7 +151,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
     /// Runs the reader of one command, and returns whether it succeeded. A mistake is a warning and not an error,
     /// because a script continues after a failed command.
     /// </summary>
-    private bool TryRead(CibWord command, Action read)
+    private bool TryOrWarn(CibWord command, Action read)
     {
         try
         {
@@ -163,7 +163,7 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
             // The levels "cluster" and "corosync" configure membership, so skipping their commands may affect quorum.
             var impact = command.Is("cluster", "corosync") ? ImportImpact.Quorum : ImportImpact.Placement;
             AddRemark(command, impact, $"this command is left out: {fault.Problem}");
-            HasLeftOut = true;
+            HasSkippedCommands = true;
             return false;
         }
     }

@@ -28,26 +28,26 @@ internal static partial class CrmSession
         var lines = PastedText.Lines(text);
         var commands = new Queue<CrmSessionCommand>();
         var followsProse = false;
-        for (var first = 0; first < lines.Length; first++)
+        for (var lineIndex = 0; lineIndex < lines.Length; lineIndex++)
         {
-            var line = lines[first].Trim();
+            var line = lines[lineIndex].Trim();
             var prompt = CrmPromptPattern().Match(line);
             // Prose can also begin with a word such as 'group', so output is accepted only directly after a command.
             var isOutput = !followsProse && CrmText.IsStatement(line);
             if (prompt.Success || isOutput)
             {
-                var end = FindLastLine(lines, first) + 1;
+                var end = FindLastLine(lines, lineIndex) + 1;
                 var level = isOutput ? "configure" : prompt.Groups["level"].Value;
-                foreach (var words in new CrmLexer(string.Join('\n', lines[first..end]), first + 1).Read())
+                foreach (var words in new CrmLexer(string.Join('\n', lines[lineIndex..end]), lineIndex + 1).ReadStatements())
                     commands.Enqueue(new(level, [words.Keyword, .. words.TakeAll(_ => true)], isOutput));
-                Array.Fill(lines, "$", first, end - first);
-                first = end - 1;
+                Array.Fill(lines, "$", lineIndex, end - lineIndex);
+                lineIndex = end - 1;
                 followsProse = false;
             }
             else if (ShellCommandPattern().IsMatch(line))
             {
-                while (first + 1 < lines.Length && EndsWithBackslash(lines[first])) first++;
-                first = ShellLexer.FindLastLineOfDocument(lines, first);
+                while (lineIndex + 1 < lines.Length && EndsWithBackslash(lines[lineIndex])) lineIndex++;
+                lineIndex = ShellLexer.FindLastLineOfDocument(lines, lineIndex);
                 followsProse = false;
             }
             else if (!NonProsePattern().IsMatch(line)) followsProse = true;

@@ -55,18 +55,18 @@ internal static class CrmSettings
         // which the second has two devices.
         do
         {
-            var target = words.Next is { } next ? ParseTarget(next) : [];
-            if (target.Length > 0) words.Take("a target");
-            var index = 0;
+            var targetAttributes = words.Next is { } next ? ParseTarget(next) : [];
+            if (targetAttributes.Length > 0) words.Take("a target");
+            var levelNumber = 0;
             while (words.TakeIf(word => !word.IsPair && ParseTarget(word) is []) is { } level)
             {
-                index++;
+                levelNumber++;
                 yield return level.Element(
-                    "fencing-level", [.. target, ("index", $"{index}"), ("devices", level.Text)]);
+                    "fencing-level", [.. targetAttributes, ("index", $"{levelNumber}"), ("devices", level.Text)]);
             }
 
             // Having no level is allowed only if the whole statement is empty.
-            if (index == 0 && (target.Length > 0 || words.Next is not null)) throw words.Expected("a fence device");
+            if (levelNumber == 0 && (targetAttributes.Length > 0 || words.Next is not null)) throw words.Expected("a fence device");
         }
         while (words.Next is not null);
     }

@@ -25,7 +25,7 @@ internal static partial class CrmText
         }
         else
         {
-            foreach (var words in new CrmLexer(text).Read()) parser.Apply(words);
+            foreach (var words in new CrmLexer(text).ReadStatements()) parser.Apply(words);
         }
 
         var configuration = parser.Configuration;
@@ -49,15 +49,15 @@ internal static partial class CrmText
 
         // If the text calls crm, that call may have added a default monitor which the text does not show. So a missing
         // monitor is reported as an assumption, and the usual check for it is skipped (SkippedChecks below).
-        var unmonitored = CrmScript.HasCommand(text) ? FindPrimitivesWithoutMonitor(configuration) : [];
-        remarks.AddRange(unmonitored.Select(word => new ImportRemark(File: "", word.Line, AssumedNoMonitorMessage)
+        var primitivesWithoutMonitor = CrmScript.ContainsCrmCall(text) ? FindPrimitivesWithoutMonitor(configuration) : [];
+        remarks.AddRange(primitivesWithoutMonitor.Select(word => new ImportRemark(File: "", word.Line, AssumedNoMonitorMessage)
         {
             Impact = ImportImpact.Operation, IsAssumption = true,
         }));
         return new CibText(configuration, remarks)
         {
-            IsPartial = isFragment, HasSkippedCommands = script.HasLeftOut,
-            SkippedChecks = [.. unmonitored.Select(word => (word, NoMonitor.Check.Kind))],
+            IsPartial = isFragment, HasSkippedCommands = script.HasSkippedCommands,
+            SkippedChecks = [.. primitivesWithoutMonitor.Select(word => (word, NoMonitor.Check.Kind))],
         };
     }
 

@@ -41,11 +41,11 @@ internal enum OperationChange
 /// </para>
 /// </remarks>
 /// <param name="file">The cluster file before the command.</param>
-/// <param name="change">How the command's operations combine with the existing ones.</param>
+/// <param name="changeKind">How the command's operations combine with the existing ones.</param>
 /// <param name="advisedTimeouts">The timeouts of a new resource, unless the command gives others.</param>
 /// <param name="notes">Receives the remarks of the import.</param>
 internal sealed class OperationEdit(
-    YamlMapping file, OperationChange change, IReadOnlyList<(string Option, TimeSpan Timeout)> advisedTimeouts,
+    YamlMapping file, OperationChange changeKind, IReadOnlyList<(string Option, TimeSpan Timeout)> advisedTimeouts,
     List<string> notes)
 {
     private static readonly string[] Actions =
@@ -66,7 +66,7 @@ internal sealed class OperationEdit(
         var commandOperations = primitive.GetOrAddChild("operations").Elements()
             .Where(each => !each.Annotations<object>().Contains(CibText.Guess)).ToList();
         commandOperations.ForEach(CheckAction);
-        var isNew = change == OperationChange.Create;
+        var isNew = changeKind == OperationChange.Create;
         var defaults =
             ResourceOptions.GetDefaultsForAgent(entry.TextOf("agent")) with { Id = primitive.AttributeText("id") };
 
@@ -76,23 +76,23 @@ internal sealed class OperationEdit(
         var previous = WithAdvisedTimeouts(inFile, primitive);
         // Read these two before Merge, which fills in omitted attributes and removes on-fail.
         var mentionedKeys = GetMentionedKeys(commandOperations);
-        var responses = commandOperations.Where(each => each.Attribute("on-fail") is not null)
+        var onFailByAction = commandOperations.Where(each => each.Attribute("on-fail") is not null)
             .ToLookup(each => each.AttributeText("name"), each => each.AttributeText("on-fail").ToLowerInvariant());
-        var merged = change == OperationChange.Remove
+        var merged = changeKind == OperationChange.Remove
             ? commandOperations
             : Merge(ToOperationElements(previous), commandOperations, previous);
-        var updated = KeepUntouched(ImportOperations(previous, merged), previous, commandOperations);
+        var updated = RestoreUntouchedSettings(ImportOperations(previous, merged), previous, commandOperations);
 
-        entry = WithTimes(entry, mentionedKeys, updated, inFile);
+        entry = WithTimeoutsAndInterval(entry, mentionedKeys, updated, inFile);
         entry = WithWatch(entry, updated, inFile);
-        return WithOnFail(entry, responses, commandOperations);
+        return WithOnFail(entry, onFailByAction, commandOperations);
     }
 
     /// <summary>
     /// Writes the timeouts and the main monitor's interval to the entry. A key is removed if the command resets it, and
     /// is written if the command sets it or its value has changed.
     /// </summary>
-    private static YamlMapping WithTimes(
+    private static YamlMapping WithTimeoutsAndInterval(
         YamlMapping entry, Dictionary<string, bool> mentionedKeys, Resource updated, Resource inFile)
     {
         foreach (var option in ResourceOptions.Operations.Options)
@@ -162,7 +162,7 @@ internal sealed class OperationEdit(
     }
 
     /// <summary>Returns the role of an operation, or <see cref="Role.Unknown"/> if it has none or Started.</summary>
-    private static Role RoleOf(XElement operation) =>
+    private static Role GetRole(XElement operation) =>
         CibValue.ParseRole(operation.AttributeText("role")) is { } role and not Role.Started ? role : Role.Unknown;
 
     /// <summary>
@@ -173,7 +173,7 @@ internal sealed class OperationEdit(
     {
         Dictionary<string, bool> mentionedKeys = [];
         // After a removal the operations are those that remain, and not ones that the command has named.
-        if (change == OperationChange.Remove) return mentionedKeys;
+        if (changeKind == OperationChange.Remove) return mentionedKeys;
         foreach (var operation in commandOperations)
         {
             var action = operation.AttributeText("name");
@@ -209,8 +209,8 @@ internal sealed class OperationEdit(
     private List<XElement> Merge(List<XElement> existing, List<XElement> commandOperations, Resource resource)
     {
         var mainMonitor = existing.First(IsMonitor);
-        if (change == OperationChange.Create && commandOperations.Exists(IsMonitor)) existing.Remove(mainMonitor);
-        if (change == OperationChange.Update && resource.IsPromotable)
+        if (changeKind == OperationChange.Create && commandOperations.Exists(IsMonitor)) existing.Remove(mainMonitor);
+        if (changeKind == OperationChange.Update && resource.IsPromotable)
             SplitByRole(existing, mainMonitor, commandOperations);
         foreach (var operation in commandOperations)
         {
@@ -236,8 +236,8 @@ internal sealed class OperationEdit(
     private bool IsReplacedBy(XElement existing, XElement operation)
     {
         if (existing.AttributeText("name") != operation.AttributeText("name")) return false;
-        if (RoleOf(existing) != RoleOf(operation)) return false;
-        var isAdditionalMonitor = change == OperationChange.Add && IsMonitor(operation);
+        if (GetRole(existing) != GetRole(operation)) return false;
+        var isAdditionalMonitor = changeKind == OperationChange.Add && IsMonitor(operation);
         if (!isAdditionalMonitor) return true;
         var existingInterval = CibValue.ParseDuration(existing.AttributeText("interval"));
         var interval = CibValue.ParseDuration(operation.AttributeText("interval"));
@@ -250,10 +250,10 @@ internal sealed class OperationEdit(
     /// </summary>
     private static void SplitByRole(List<XElement> existing, XElement mainMonitor, List<XElement> commandOperations)
     {
-        var missingRoles = new[] { Role.Promoted, Role.Unpromoted }.Except(existing.Select(RoleOf)).ToList();
+        var missingRoles = new[] { Role.Promoted, Role.Unpromoted }.Except(existing.Select(GetRole)).ToList();
         // ParseTimeout returns null for an interval of zero, which means that the resource has no main monitor.
         var hasMainMonitor = CibValue.ParseTimeout(mainMonitor.AttributeText("interval")) is not null;
-        var namesMissingRole = commandOperations.Exists(each => missingRoles.Contains(RoleOf(each)));
+        var namesMissingRole = commandOperations.Exists(each => missingRoles.Contains(GetRole(each)));
         if (!hasMainMonitor || !namesMissingRole) return;
         existing.Remove(mainMonitor);
         foreach (var role in missingRoles)
@@ -308,10 +308,10 @@ internal sealed class OperationEdit(
         };
         var import = new OperationImport(defaults: [], defaultTimeout: null, ClusterProperties.Default, ledger)
         {
-            KeepsRoles = change != OperationChange.Create,
+            KeepsRoles = changeKind != OperationChange.Create,
         };
         var imported = import.AddTo(withAllFeatures, input.Resources[0], isPromotable: true);
-        foreach (var remark in ledger.Close([]).Where(each => !each.NamesDefaultTimeout))
+        foreach (var remark in ledger.Finish([]).Where(each => !each.NamesDefaultTimeout))
         {
             // Where an import would drop a setting that matters, refuse the command. Other remarks become notes.
             if (remark.Impact != ImportImpact.Cosmetic
@@ -339,7 +339,7 @@ internal sealed class OperationEdit(
     /// Restores the settings that the command did not touch. The import may list equivalent monitors differently, which
     /// would look like a change.
     /// </summary>
-    private Resource KeepUntouched(Resource updated, Resource previous, List<XElement> commandOperations)
+    private Resource RestoreUntouchedSettings(Resource updated, Resource previous, List<XElement> commandOperations)
     {
         var touchesMigration = commandOperations.Exists(
             each => each.AttributeText("name").StartsWith("migrate_", StringComparison.Ordinal));
@@ -347,7 +347,7 @@ internal sealed class OperationEdit(
         // The existing operations do not carry the start grace, so zero means that the command has given none.
         if (updated.Watch.StartGrace == TimeSpan.Zero)
             updated = updated with { Watch = updated.Watch with { StartGrace = previous.Watch.StartGrace } };
-        var touchesMonitors = change == OperationChange.Remove
+        var touchesMonitors = changeKind == OperationChange.Remove
             || commandOperations.Exists(each => each.AttributeText("name") is "monitor" or "notify");
         if (touchesMonitors) return updated;
         return updated with
@@ -360,14 +360,14 @@ internal sealed class OperationEdit(
     private static YamlMapping WithWatch(YamlMapping entry, Resource updated, Resource inFile)
     {
         var watch = entry.Find("watch") as YamlMapping ?? new YamlMapping(Place: default, Entries: []);
-        var text = WatchText.Write(updated).Mapping;
+        var updatedWatch = WatchText.Write(updated).Mapping;
         // An additional monitor without its own timeout inherits the main monitor's. If that timeout changes, the list
         // must therefore be rewritten too.
         if (!updated.Watch.Monitors.SequenceEqual(inFile.Watch.Monitors)
             || updated.MonitorTimeout != inFile.MonitorTimeout)
-            watch = watch.Put("monitors", text.Find("monitors"));
+            watch = watch.Put("monitors", updatedWatch.Find("monitors"));
         if (updated.Watch.StartGrace != inFile.Watch.StartGrace)
-            watch = watch.Put("start-grace", text.Find("start-grace"));
+            watch = watch.Put("start-grace", updatedWatch.Find("start-grace"));
         return entry.Put("watch", watch.Entries.Count == 0 ? null : watch);
     }
 
@@ -376,9 +376,9 @@ internal sealed class OperationEdit(
     /// severe one wins.
     /// </summary>
     private YamlMapping WithOnFail(
-        YamlMapping entry, ILookup<string, string> responses, List<XElement> commandOperations)
+        YamlMapping entry, ILookup<string, string> onFailByAction, List<XElement> commandOperations)
     {
-        foreach (var responsesOfAction in responses)
+        foreach (var responsesOfAction in onFailByAction)
         {
             // An unknown response sorts last, so it is the one that is written.
             var mostSevere =
@@ -388,7 +388,7 @@ internal sealed class OperationEdit(
             entry = entry.Put("on-fail", responsesOfAction.Key, mostSevere);
         }
 
-        if (change != OperationChange.Remove) return entry;
+        if (changeKind != OperationChange.Remove) return entry;
         // Clear the response of each action that has no operation left.
         foreach (var action in (string[])["start", "stop", "monitor"])
             if (!commandOperations.Exists(each => each.AttributeText("name") == action))

@@ -43,7 +43,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         if (!isDirectResultFinal)
         {
             var translated = file;
-            var translationFault = Translate(ref translated);
+            var translationFault = ApplyThroughImport(ref translated);
             if (translationFault is null) changed = translated;
             // The translation's outcome counts if it has succeeded, has found a duplicate, or is the only attempt that
             // could understand the syntax. Otherwise the direct edit's outcome stands.
@@ -92,7 +92,7 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
     /// Runs the command on a draft, imports the draft, and adds the resulting constraints to the file. Returns null on
     /// success.
     /// </summary>
-    private EditFault? Translate(ref YamlMapping file)
+    private EditFault? ApplyThroughImport(ref YamlMapping file)
     {
         var draft = new FileDraft(file, [Kind, .. Words], includeAllResources: true);
         try
@@ -139,19 +139,19 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
         foreach (var score in scores)
             if (ConstraintTree.Add(ref file, score.Split(' ')) is { } fault)
                 return fault;
-        var requested = imported.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToList();
-        if (requested is [] && scores is []) return EditFault.Misread("this constrains nothing; check the sets");
-        if (requested is []) return null;
+        var requestedConstraints = imported.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToList();
+        if (requestedConstraints is [] && scores is []) return EditFault.Misread("this constrains nothing; check the sets");
+        if (requestedConstraints is []) return null;
         var existingByName = file.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToLookup(ConstraintTree.FormatName);
         // Skip the constraints that the file already has with the same settings.
-        var added = requested.FindAll(each => !existingByName[ConstraintTree.FormatName(each)].Any(each.ContentEquals));
+        var newConstraints = requestedConstraints.FindAll(each => !existingByName[ConstraintTree.FormatName(each)].Any(each.ContentEquals));
         // If a remaining constraint has the name of an existing one, their settings differ, which is an error.
-        var conflict = added.Find(each => existingByName.Contains(ConstraintTree.FormatName(each)));
+        var conflict = newConstraints.Find(each => existingByName.Contains(ConstraintTree.FormatName(each)));
         // It is also an error if all requested constraints exist already, unless MayExist tolerates that.
-        if (added is [] && !MayExist) conflict = requested[0];
+        if (newConstraints is [] && !MayExist) conflict = requestedConstraints[0];
         if (conflict is not null)
             return new(EditFaultKind.Exists, $"there is a constraint '{ConstraintTree.FormatName(conflict)}' already");
-        file = file.PutItems(ConstraintsKey, [.. file.ItemsOf(ConstraintsKey), .. added]);
+        file = file.PutItems(ConstraintsKey, [.. file.ItemsOf(ConstraintsKey), .. newConstraints]);
         return null;
     }
 }

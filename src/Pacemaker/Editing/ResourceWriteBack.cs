@@ -35,7 +35,7 @@ internal sealed class ResourceWriteBack(
     /// deleted ones are removed.
     /// </summary>
     /// <exception cref="CibFault">The file cannot express the result.</exception>
-    public YamlMapping Run()
+    public YamlMapping BuildUpdatedFile()
     {
         var updatedEntries = new OrderedDictionary<string, YamlMapping>(StringComparer.Ordinal);
         foreach (var resource in draft.Pcs.Section("resources").Elements().Select(BuildTopLevelEntry))

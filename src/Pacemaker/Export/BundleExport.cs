@@ -22,16 +22,16 @@ internal sealed partial class BundleExport
     private BundleExport(UniqueClone bundle, Resource engine)
     {
         _bundle = bundle;
-        var options = RunOptionsPattern().Match(GetParameter("run_opts") ?? "").Groups;
-        var ports = options["port"].Captures.Select((each, i) => CreatePortMapping(each.Value.Split(':'), i)).ToList();
+        var runOptions = RunOptionsPattern().Match(GetParameter("run_opts") ?? "").Groups;
+        var ports = runOptions["port"].Captures.Select((each, i) => CreatePortMapping(each.Value.Split(':'), i)).ToList();
         var storageMappings =
-            options["folder"].Captures.Select((each, i) => CreateStorageMapping(each.Value.Split(':'), i)).ToList();
+            runOptions["folder"].Captures.Select((each, i) => CreateStorageMapping(each.Value.Split(':'), i)).ToList();
         XElement[] parts =
         [
             CreateElement(
                 engine.Agent.Split(':')[^1], ("image", GetParameter("image")), ("replicas", $"{bundle.Max}"),
-                ("replicas-per-host", $"{bundle.NodeMax}"), ("network", options["net"].Value),
-                ("run-command", GetParameter("run_cmd")), ("options", options["rest"].Value)),
+                ("replicas-per-host", $"{bundle.NodeMax}"), ("network", runOptions["net"].Value),
+                ("run-command", GetParameter("run_cmd")), ("options", runOptions["rest"].Value)),
             new("network", bundle.Network.Select(each => new XAttribute(each.Key, each.Value)), ports),
             new("storage", storageMappings),
         ];
@@ -49,11 +49,11 @@ internal sealed partial class BundleExport
     public static List<BundleExport> FindExportable(ClusterConfiguration cluster) =>
     [
         // Each unique clone has exactly one instance with the number 0, so each clone is visited once.
-        .. from first in cluster.Groups.Select(each => each.Instance).OfType<CloneInstance>()
-           where first is { Number: 0, Owner: { IsBundle: true, Pattern.Members.Count: 1 } }
-           let engine = first.Owner.Pattern.Members[0]
-           where IsExportableContainer(engine, first.Owner.Id)
-           let export = new BundleExport(first.Owner, engine)
+        .. from firstInstance in cluster.Groups.Select(each => each.Instance).OfType<CloneInstance>()
+           where firstInstance is { Number: 0, Owner: { IsBundle: true, Pattern.Members.Count: 1 } }
+           let engine = firstInstance.Owner.Pattern.Members[0]
+           where IsExportableContainer(engine, firstInstance.Owner.Id)
+           let export = new BundleExport(firstInstance.Owner, engine)
            // Pacemaker would not expand a remaining placeholder, such as that of the instance number.
            where !export._parts
                .Any(part => part.DescendantsAndSelf().Attributes().Any(each => each.Value.Contains("${")))

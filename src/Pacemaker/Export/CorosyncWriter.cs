@@ -18,14 +18,14 @@ internal static class CorosyncWriter
                 FormatMilliseconds("join", join)),
             "",
             .. FormatSection(
-                "nodelist", cluster.MemberNodes.Select(id => NodeSection(cluster, id)).SelectMany(each => each)),
+                "nodelist", cluster.MemberNodes.Select(id => FormatNodeSection(cluster, id)).SelectMany(each => each)),
             "",
-            .. FormatSection("quorum", QuorumLines(cluster)),
+            .. FormatSection("quorum", FormatQuorumLines(cluster)),
         ];
         return string.Join('\n', lines) + "\n";
     }
 
-    private static string[] NodeSection(ClusterConfiguration cluster, NodeId id)
+    private static string[] FormatNodeSection(ClusterConfiguration cluster, NodeId id)
     {
         var node = cluster.Nodes[id.Index];
         return FormatSection("node",
@@ -35,7 +35,7 @@ internal static class CorosyncWriter
         ]);
     }
 
-    private static List<string> QuorumLines(ClusterConfiguration cluster)
+    private static List<string> FormatQuorumLines(ClusterConfiguration cluster)
     {
         var quorum = cluster.Quorum;
         List<string> lines = ["provider: corosync_votequorum", $"wait_for_all: {(quorum.Waits ? 1 : 0)}"];
@@ -56,7 +56,7 @@ internal static class CorosyncWriter
             .. FormatSection(
                 "net", $"host: {device.Arbiter.Host}", $"algorithm: {(isLms ? "lms" : "ffsplit")}",
                 $"tie_breaker: {FormatNodeId(device.TieBreaker)}"),
-            .. HeuristicsSection(device.Heuristics),
+            .. FormatHeuristicsSection(device.Heuristics),
         ]));
         return lines;
 
@@ -66,7 +66,7 @@ internal static class CorosyncWriter
     /// <summary>
     /// Returns the <c>heuristics</c> section. A value must fit on one line, so a multi-line script is left out.
     /// </summary>
-    private static string[] HeuristicsSection(HeuristicsOptions options) =>
+    private static string[] FormatHeuristicsSection(HeuristicsOptions options) =>
         options.Commands.Count == 0 ? [] : FormatSection(
             "heuristics",
             [

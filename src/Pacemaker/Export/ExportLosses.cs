@@ -45,10 +45,10 @@ internal static class ExportLosses
     /// </summary>
     public static IEnumerable<string> Compare(ClusterConfiguration cluster, ClusterConfiguration reimported)
     {
-        var before = ListNormalizedSettings(cluster);
-        var after = ListNormalizedSettings(reimported);
-        var lost = before.Except(after).ToLookup(each => each.Path);
-        var added = after.Except(before).ToLookup(each => each.Path);
+        var originalSettings = ListNormalizedSettings(cluster);
+        var reimportedSettings = ListNormalizedSettings(reimported);
+        var lost = originalSettings.Except(reimportedSettings).ToLookup(each => each.Path);
+        var added = reimportedSettings.Except(originalSettings).ToLookup(each => each.Path);
         var changedPaths = lost.Concat(added).Select(settings => settings.Key).Distinct();
         foreach (var path in changedPaths.Order(StringComparer.Ordinal))
         {
@@ -58,7 +58,7 @@ internal static class ExportLosses
         }
 
         // The following settings survive the round trip, but Pacemaker would not obey them.
-        foreach (var each in before)
+        foreach (var each in originalSettings)
             if (ParameterName.IsFromFile(each.Path))
                 yield return $"{each.Path} is read only by Ocf: give Pacemaker the value, perhaps with cibsecret";
             else if (Leftovers.Matches("resources.*.agent", each.Path) && Leftovers.Matches("ocf:ocf:*", each.Value))
@@ -152,9 +152,9 @@ internal static class ExportLosses
         string DescribeLocation(LocationConstraint location) => location.Rules is [var rule]
             ? $"{FormatRoleAndId(location.Role, location.Resources[0])} if {RuleText.Write(rule)} {rule.ScoreAttribute}"
                 .Trim()
-            : $"{FormatRoleAndId(location.Role, GroupOf(location.Resources[0]))} on {location.Node}";
+            : $"{FormatRoleAndId(location.Role, GetGroupId(location.Resources[0]))} on {location.Node}";
 
-        string GroupOf(string id)
+        string GetGroupId(string id)
         {
             var index = cluster.FindGroupWith(id);
             return index >= 0 ? cluster.Groups[index].Id : id;

@@ -44,7 +44,7 @@ internal static class ResourceExport
         // Wildcard patterns for NAME=VALUE, separated by spaces.
         var omittedPatterns = "quorum-scope=* requires=network promotable=false promoted-max=0 clone-min=0 "
             + $"clone-max={cluster.AllNodes.Count}" + (resource.Kind == ResourceKind.Group ? " ordered=true" : "");
-        var exported = MetaOf(resource).Where(each => !Leftovers.Matches(omittedPatterns, $"{each.Name}={each.Value}"));
+        var exported = GetMetaAttributes(resource).Where(each => !Leftovers.Matches(omittedPatterns, $"{each.Name}={each.Value}"));
         return resource with
         {
             Meta = [ExportedCluster.CreateBlock(exported)],
@@ -52,7 +52,7 @@ internal static class ResourceExport
         };
     }
 
-    private static IEnumerable<(string Name, string Value)> MetaOf(ResourceDefinition resource) =>
+    private static IEnumerable<(string Name, string Value)> GetMetaAttributes(ResourceDefinition resource) =>
         resource.Meta.SelectMany(block => block.Values).Select(each => (each.Key, each.Value));
 
     /// <summary>Gives a resource and those inside it the stickiness and the operations that Pacemaker needs.</summary>
@@ -60,7 +60,7 @@ internal static class ResourceExport
     {
         definition = definition with { Children = [.. definition.Children.Select(each => Adapt(each, cluster))] };
         if (definition.Kind == ResourceKind.Clone) return definition;
-        var meta = MetaOf(definition).Where(each => each.Name != StickinessKey);
+        var meta = GetMetaAttributes(definition).Where(each => each.Name != StickinessKey);
         if (GetExportedStickiness(definition.Id, cluster) is { } score) meta = meta.Append((StickinessKey, $"{score}"));
         return definition with
         {
@@ -99,9 +99,9 @@ internal static class ResourceExport
     }
 
     private static List<OperationDefinition> BuildOperations(
-        Resource resource, IEnumerable<OperationDefinition> described)
+        Resource resource, IEnumerable<OperationDefinition> describedOperations)
     {
-        var operations = described.Where(each => each.Name != "monitor").ToList();
+        var operations = describedOperations.Where(each => each.Name != "monitor").ToList();
         var mainMonitor = new RecurringMonitor(resource.Monitor, resource.MonitorTimeout);
         var probe = CreateMonitor(resource, mainMonitor, intervalMs: 0, Role.Unknown);
         // Ocf gives a notification the same timeout as a probe.
@@ -112,7 +112,7 @@ internal static class ResourceExport
             resource.Watch.Monitors.Prepend(mainMonitor).Where(each => each.Interval > TimeSpan.Zero);
         foreach (var monitor in recurringMonitors)
         {
-            foreach (var role in RolesOf(monitor, resource))
+            foreach (var role in GetExportedRoles(monitor, resource))
             {
                 // Pacemaker tells the monitors of a resource apart by their intervals alone.
                 var interval = (long)Math.Ceiling(monitor.Interval.TotalMilliseconds);
@@ -128,7 +128,7 @@ internal static class ResourceExport
     /// Returns the roles for which a monitor is exported. In Pacemaker, a monitor without a role does not cover a
     /// promoted instance.
     /// </summary>
-    private static Role[] RolesOf(RecurringMonitor monitor, Resource resource)
+    private static Role[] GetExportedRoles(RecurringMonitor monitor, Resource resource)
     {
         if (monitor.Role != MonitorRole.Started) return [Enum.Parse<Role>($"{monitor.Role}")];
         // Role.Unknown is written as no role.

@@ -11,20 +11,20 @@ namespace Ocf.Pacemaker;
 internal sealed class CibPlaces
 {
     private readonly ClusterFiles _files;
-    private readonly Dictionary<object, XElement> _constraints = new(ReferenceEqualityComparer.Instance);
-    private readonly ILookup<string, XElement> _locations;
+    private readonly Dictionary<object, XElement> _elementsByConstraint = new(ReferenceEqualityComparer.Instance);
+    private readonly ILookup<string, XElement> _locationElementsById;
 
     public CibPlaces(ClusterFiles files, SchedulerInput input)
     {
         _files = files;
-        var byName = files.Constraints.ToLookup(each => each.Name.LocalName);
+        var constraintsByElementName = files.Constraints.ToLookup(each => each.Name.LocalName);
 
         // The model lists orders and colocations in the order of their elements, so they are matched by position.
-        foreach (var (order, element) in input.Orders.Zip(byName["rsc_order"])) _constraints[order] = element;
-        foreach (var (colocation, element) in input.Colocations.Zip(byName["rsc_colocation"]))
-            _constraints[colocation] = element;
+        foreach (var (order, element) in input.Orders.Zip(constraintsByElementName["rsc_order"])) _elementsByConstraint[order] = element;
+        foreach (var (colocation, element) in input.Colocations.Zip(constraintsByElementName["rsc_colocation"]))
+            _elementsByConstraint[colocation] = element;
         // One element with a pattern or sets becomes several locations, which keep its id.
-        _locations = byName["rsc_location"].ToLookup(IdOf);
+        _locationElementsById = constraintsByElementName["rsc_location"].ToLookup(IdOf);
     }
 
     private ILookup<string, XElement> OperationsById => field ??= _files.Configuration.Descendants("op").ToLookup(IdOf);
@@ -43,8 +43,8 @@ internal sealed class CibPlaces
     private XElement? FindElement(MistakeSite site)
     {
         if (site.Option is { } option) return _files.FindOption(option);
-        if (site.Constraint is LocationConstraint location) return _locations[location.Id].FirstOrDefault();
-        if (site.Constraint is { } constraint) return _constraints.GetValueOrDefault(constraint);
+        if (site.Constraint is LocationConstraint location) return _locationElementsById[location.Id].FirstOrDefault();
+        if (site.Constraint is { } constraint) return _elementsByConstraint.GetValueOrDefault(constraint);
         if (site.Resource is not { } resource || _files.Find(resource.Id) is not { } element) return null;
 
         // Prefer the pair or operation inside the resource, if the site names one.
@@ -58,8 +58,8 @@ internal sealed class CibPlaces
         return inner ?? element;
     }
 
-    private XElement? FindPair(XElement resource, string kind, string name) =>
-        _files.GetPairs(resource, kind).FirstOrDefault(pair => GetAttribute(pair, "name") == name);
+    private XElement? FindPair(XElement resource, string setName, string name) =>
+        _files.GetPairs(resource, setName).FirstOrDefault(pair => GetAttribute(pair, "name") == name);
 
     /// <summary>
     /// Finds an operation's element. The search starts at the operation's position, because operations may lack ids.

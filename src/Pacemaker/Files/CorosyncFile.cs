@@ -52,15 +52,15 @@ internal sealed class CorosyncFile
     public IEnumerable<(string Node, string Address)> NodeAddresses =>
         from node in Nodes
         from setting in node.Values
-        where IsAddress(setting.Key)
+        where IsAddressKey(setting.Key)
         select (node["name"] ?? node["nodeid"] ?? setting.Value, setting.Value);
 
     /// <summary>Whether a key has the form <c>ringN_addr</c>. Link numbers may have gaps.</summary>
-    public static bool IsAddress(string key) => key is ['r', 'i', 'n', 'g', _, .. "_addr"];
+    public static bool IsAddressKey(string key) => key is ['r', 'i', 'n', 'g', _, .. "_addr"];
 
     public CorosyncSection? FindSection(string name) => _sections.Find(section => section.Name == name);
 
-    public Finding Warning(int line, string problem, string remedy) =>
+    public Finding CreateWarning(int line, string problem, string remedy) =>
         new(Name, line, Column: 1, Kind: "", IsError: false, problem, remedy);
 }
 

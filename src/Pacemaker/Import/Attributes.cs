@@ -41,7 +41,7 @@ internal sealed class Attributes
             // A rule about nodes or time cannot be evaluated once and for all. The pairs of its set stay unmarked, so
             // the ledger reports them.
             if (block.Rule is not null && !IsStatic(block.Rule)) continue;
-            List<CibElement> sources = ledger.ElementOf(block) is { } set ? AttributeReader.PairsOf(set) : [];
+            List<CibElement> sources = ledger.FindElement(block) is { } set ? AttributeReader.GetPairsWithValue(set) : [];
             // The pairs of a set whose rule does not match this object have no effect on it.
             if (block.Rule is not null && !context.IsSatisfied(block.Rule)) sources.ForEach(ledger.MarkOverridden);
             else _pairs.AddRange(
@@ -57,7 +57,7 @@ internal sealed class Attributes
     /// <summary>
     /// Infers a setting's impact from its name, because cluster properties have no section that shows what they affect.
     /// </summary>
-    public static ImportImpact ImpactOf(string name, ImportImpact defaultValue)
+    public static ImportImpact InferImpact(string name, ImportImpact defaultValue)
     {
         if (Leftovers.Matches("stonith-* *fencing*", name)) return ImportImpact.Fencing;
         return name == "no-quorum-policy" ? ImportImpact.Quorum : defaultValue;
@@ -67,7 +67,7 @@ internal sealed class Attributes
     /// <param name="name">
     /// The name. In all methods of this class, '|' separates its aliases in different Pacemaker versions.
     /// </param>
-    public string? Peek(string name) => Find(name).FirstOrDefault().Value;
+    public string? Peek(string name) => FindPairs(name).FirstOrDefault().Value;
 
     /// <summary>
     /// Returns the value with the highest precedence and marks it as translated. Other pairs with this name are marked
@@ -75,7 +75,7 @@ internal sealed class Attributes
     /// </summary>
     public string? Consume(string name)
     {
-        foreach (var (index, pair) in Find(name).Index())
+        foreach (var (index, pair) in FindPairs(name).Index())
         {
             if (pair.Source is not { } source) continue;
             if (index == 0) _ledger.MarkConsumed(source);
@@ -93,17 +93,17 @@ internal sealed class Attributes
     {
         if (Consume(name) is not { } text) return null;
         var value = parse(text);
-        if (value is null) AddRemark(name, ImpactOf(name, Impact), "is left out: Ocf has no such value");
+        if (value is null) AddRemark(name, InferImpact(name, Impact), "is left out: Ocf has no such value");
         return value;
     }
 
     /// <summary>
     /// Returns the element's <paramref name="own"/> attribute if it is set, and otherwise consumes the named pair.
     /// </summary>
-    public T? OwnOrConsume<T>(T? own, string name, Func<string, T?> parse) where T : struct
+    public T? GetOwnValueOrConsume<T>(T? own, string name, Func<string, T?> parse) where T : struct
     {
         // Mark all pairs as overridden. If the first is consumed below, that mark takes precedence in the ledger.
-        foreach (var source in Find(name).Select(each => each.Source).OfType<CibElement>())
+        foreach (var source in FindPairs(name).Select(each => each.Source).OfType<CibElement>())
             _ledger.MarkOverridden(source);
         return own ?? Consume(name, parse);
     }
@@ -173,12 +173,12 @@ internal sealed class Attributes
     public void AddRemark(string name, ImportImpact impact, string outcome)
     {
         Consume(name);
-        if (Find(name).Take(1).ToList() is not [var pair]) return;
-        _ledger.Add(pair.Source, impact, $"{ImportLedger.Describe(pair.Name, pair.Value, pair.Source)} {outcome}");
+        if (FindPairs(name).Take(1).ToList() is not [var pair]) return;
+        _ledger.Add(pair.Source, impact, $"{ImportLedger.DescribeSetting(pair.Name, pair.Value, pair.Source)} {outcome}");
     }
 
     /// <summary>Returns the pairs with this name or its aliases: by alias, and then by precedence.</summary>
-    private IEnumerable<(string Name, string Value, CibElement? Source)> Find(string name) =>
+    private IEnumerable<(string Name, string Value, CibElement? Source)> FindPairs(string name) =>
         _pairs.Count == 0 ? [] : name.Split('|').SelectMany(alias => _pairs.Where(pair => pair.Name == alias));
 
     /// <summary>Whether a rule tests only agents and operations, so that the import can evaluate it once.</summary>

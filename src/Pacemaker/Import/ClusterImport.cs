@@ -31,7 +31,7 @@ internal sealed class ClusterImport(
     /// <summary>
     /// The cluster properties. The bootstrap set takes precedence over all other sets, whatever their scores.
     /// </summary>
-    private readonly Attributes _options = new(
+    private readonly Attributes _clusterOptions = new(
         ledger, input.Options.Where(set => set.Id == BootstrapSetId).ToList(),
         input.Options.Where(set => set.Id != BootstrapSetId).ToList());
 
@@ -47,9 +47,9 @@ internal sealed class ClusterImport(
     {
         var name = ImportClusterName();
         var members = _nodes.All.Where(node => !node.IsRemote).ToList();
-        var properties = PropertyImport.Translate(_options, new Attributes(ledger, input.ResourceDefaults));
+        var properties = PropertyImport.Translate(_clusterOptions, new Attributes(ledger, input.ResourceDefaults));
         var operations = new OperationImport(
-            input.OperationDefaults, _options.Consume("default-action-timeout", CibValue.ParseTimeout), properties,
+            input.OperationDefaults, _clusterOptions.Consume("default-action-timeout", CibValue.ParseTimeout), properties,
             ledger);
         var resources = new ResourceImport(input, _nodes, properties, operations, ledger);
         // Connections to remote nodes and fence devices are resources in Pacemaker, but not in Ocf.
@@ -61,16 +61,16 @@ internal sealed class ClusterImport(
 
         var quorum = corosync is null ? AssumeQuorum(members) : new QuorumImport(corosync, members, ledger).Translate();
         // The old option with the expected votes needs no remark if it agrees with the imported nodes.
-        if (_options.Peek(ExpectedVotesOption) == $"{members.Sum(node => node.Votes)}")
-            _options.Consume(ExpectedVotesOption);
+        if (_clusterOptions.Peek(ExpectedVotesOption) == $"{members.Sum(node => node.Votes)}")
+            _clusterOptions.Consume(ExpectedVotesOption);
         var cluster = new ClusterConfiguration(
             name, _nodes.All, quorum, ImportTiming(corosync?.Nodes.Count() ?? members.Count), properties, Fencing: [],
             resources.Groups);
-        var fencing = new FencingImport(input, tree.Levels, _nodes, _options, ledger);
+        var fencing = new FencingImport(input, tree.Levels, _nodes, _clusterOptions, ledger);
         cluster = fencing.AddTo(cluster, sbd);
 
         // Adjust the fencing delays, so that two nodes do not write poison pills for each other at the same time.
-        cluster = PillRace.AdjustDelays(cluster, _options, ledger);
+        cluster = PillRace.AdjustDelays(cluster, _clusterOptions, ledger);
 
         var constraints = new ConstraintImport(resources, _nodes, fencing, input, properties.SymmetricCluster, ledger);
         foreach (var location in input.Locations) constraints.Add(location);
@@ -78,11 +78,11 @@ internal sealed class ClusterImport(
         foreach (var order in input.Orders) constraints.Add(order);
         foreach (var ticket in input.TicketConstraints) constraints.Add(ticket);
 
-        ReportUnused();
+        ReportTagsTemplatesAndStatus();
         ReportLostRings();
         ReportWeakFencing(cluster);
         ReportTooManyResources(cluster);
-        return PropertyImport.WithValidPolicy(cluster, _options) with
+        return PropertyImport.WithValidPolicy(cluster, _clusterOptions) with
         {
             Name = NameSanitizer.Sanitize(name),
             Networks =
@@ -107,10 +107,10 @@ internal sealed class ClusterImport(
 
     private string ImportClusterName()
     {
-        var nameInCib = _options.Consume("cluster-name");
+        var nameInCib = _clusterOptions.Consume("cluster-name");
         var name = _totem.Consume("cluster_name") ?? nameInCib ?? "imported";
         if (NameSanitizer.Sanitize(name) != nameInCib)
-            _options.AddRemark("cluster-name", ImportImpact.Cosmetic, $"became {NameSanitizer.Sanitize(name)}");
+            _clusterOptions.AddRemark("cluster-name", ImportImpact.Cosmetic, $"became {NameSanitizer.Sanitize(name)}");
         return name;
     }
 
@@ -132,7 +132,7 @@ internal sealed class ClusterImport(
     private (QuorumOptions Quorum, string Description) GuessQuorum(int memberCount)
     {
         if (memberCount != 2) return (new QuorumOptions(), "one vote for each node");
-        var isDisklessSbd = SbdImport.IsDiskless(_options) && input.Resources.All(each => !SbdImport.HasDisk(each));
+        var isDisklessSbd = SbdImport.IsDiskless(_clusterOptions) && input.Resources.All(each => !SbdImport.UsesSbdDisk(each));
         return isDisklessSbd
             ? (new QuorumOptions { AutoTieBreaker = new([WitnessOptions.Lowest]) }, "auto_tie_breaker")
             : (QuorumOptions.Exactly(twoNode: true, waitForAll: true), "two_node");
@@ -193,7 +193,7 @@ internal sealed class ClusterImport(
     /// Reports the tags and unused templates, which the readers have resolved, and the operator commands in the CIB's
     /// status, which are not imported.
     /// </summary>
-    private void ReportUnused()
+    private void ReportTagsTemplatesAndStatus()
     {
         foreach (var each in tree.Root.Subtree)
         {

@@ -43,20 +43,20 @@ internal sealed class ConstraintImport(
     {
         // A location without resources gets the empty id, so that it is reported as naming a missing resource.
         foreach (var id in ExpandTags(location.Resources).DefaultIfEmpty(""))
-            if (fencing.TargetsOf(id) is { } targets) ReportDeviceLocation(location, targets);
-            else if (GroupOf(id) is { } group) Add(location with { Resources = [id] }, group);
+            if (fencing.FindTargets(id) is { } targets) ReportDeviceLocation(location, targets);
+            else if (FindImportedGroup(id) is { } group) Add(location with { Resources = [id] }, group);
             else ReportMissingResource(location.Id, id);
-        if (Leftovers.Matches("cli-ban-* cli-prefer-* cli-standby-*", location.Id)) ReportMove(location);
+        if (Leftovers.Matches("cli-ban-* cli-prefer-* cli-standby-*", location.Id)) ReportLeftoverMove(location);
     }
 
     /// <summary>
     /// Reports a constraint that is left over from a move or ban. It is kept, because without it the resource might
     /// move at once.
     /// </summary>
-    private void ReportMove(LocationConstraint location)
+    private void ReportLeftoverMove(LocationConstraint location)
     {
         // A constraint whose resource or node was not imported is left out, and has been reported already.
-        if (location.Resources is not [var id] || GroupOf(id) is null) return;
+        if (location.Resources is not [var id] || FindImportedGroup(id) is null) return;
         if (location.Node is not null && nodes.Find(location.Node) is null) return;
         var expires = location.Rules.SelectMany(rule => rule.Conditions).Any(each => each is DateCondition);
         ledger.AddInherited(
@@ -137,7 +137,7 @@ internal sealed class ConstraintImport(
         // A rule must not depend on a role, nor on anything but fixed facts about a node: its name and its kind.
         if (!location.Rules.All(rule => !IsCloneRole(rule.Role) && FixedFacts.Decide(rule))) return false;
         var namesNodeOrWholeGroups = location.Node is not null
-            || location.Resources.All(id => GroupOf(id)?.Id == resources.NameOf(id));
+            || location.Resources.All(id => FindImportedGroup(id)?.Id == resources.NameOf(id));
         if (!namesNodeOrWholeGroups) return false;
         if (location.Discovery == LocationConstraint.Exclusive) return true;
         // Otherwise the location must be a ban, so that the resource never runs where it is not probed.
@@ -158,10 +158,10 @@ internal sealed class ConstraintImport(
             && (isSymmetric || sum != 0);
         // The resource import creates the scores as an array, so they can be updated in place.
         if (isPlainScore && group.Scores is int[] scores) scores[node] = sum;
-        else if (ExpandInstances(group.Id, IsCloneRole(role)) is not { } parts)
+        else if (ExpandInstances(group.Id, IsCloneRole(role)) is not { } instanceNames)
             ReportMissingResource(location.Id, location.Resources);
         else
-            _locations.AddRange(parts.Select(part => location with
+            _locations.AddRange(instanceNames.Select(part => location with
             {
                 Id = $"{FormatRolePrefix(role)}{part} on {name}", Resources = [part], Node = name, Role = role,
             }));
@@ -177,10 +177,10 @@ internal sealed class ConstraintImport(
         // Only a rule that can be written to a cluster file and read back is supported.
         if (RuleText.Write(rule) is not { } text || RuleText.Read([text]) is null)
             ReportOmitted(location.Id, "a rule can only test the date, or compare a node attribute with one word");
-        else if (ExpandInstances(resources.NameOf(location.Resources[0]), IsCloneRole(role)) is not { } parts)
+        else if (ExpandInstances(resources.NameOf(location.Resources[0]), IsCloneRole(role)) is not { } instanceNames)
             ReportMissingResource(location.Id, location.Resources);
         else
-            _locations.AddRange(parts.Select(name => location with
+            _locations.AddRange(instanceNames.Select(name => location with
             {
                 Id = $"{FormatRolePrefix(role)}{name} if {text}",
                 Resources = [name],
@@ -220,10 +220,10 @@ internal sealed class ConstraintImport(
             [ticket.Resource], Sequential: false, RequireAll: true, Action: null, ticket.Role, Score: null);
         foreach (var set in ticket.Sets.DefaultIfEmpty(singleResourceSet))
         foreach (var id in ExpandTags(set.Resources))
-            if (ExpandInstances(resources.NameOf(id), IsCloneRole(set.Role)) is not { } parts)
+            if (ExpandInstances(resources.NameOf(id), IsCloneRole(set.Role)) is not { } instanceNames)
                 ReportMissingResource(ticket.Id, id);
             else
-                _tickets.AddRange(parts.Select(name => ticket with
+                _tickets.AddRange(instanceNames.Select(name => ticket with
                 {
                     Id = $"{FormatRolePrefix(set.Role)}{name} needs {ticket.Ticket}", Resource = name, Role = set.Role,
                     Sets = [],
@@ -277,7 +277,7 @@ internal sealed class ConstraintImport(
     {
         if (!pair.RequireAll)
         {
-            foreach (var then in later) AddAfterAny(pair, earlier, then);
+            foreach (var then in later) AddOrderAfterAny(pair, earlier, then);
             return;
         }
 
@@ -287,26 +287,26 @@ internal sealed class ConstraintImport(
     }
 
     /// <summary>Adds an order in which <paramref name="later"/> waits for any one of the earlier resources.</summary>
-    private void AddAfterAny(OrderConstraint order, string[] earlier, string later)
+    private void AddOrderAfterAny(OrderConstraint order, string[] earlier, string later)
     {
-        var firsts = Array.ConvertAll(earlier, id => ResolveSide(id, IsRoleAction(order.FirstAction)));
+        var firstSides = Array.ConvertAll(earlier, id => ResolveSide(id, IsRoleAction(order.FirstAction)));
         if (order.Kind != OrderKind.Mandatory)
         {
             ReportOmitted(order.Id, "require-all=false needs a mandatory order");
             return;
         }
 
-        var areFirstsResolved = firsts.Length > 0 && !firsts.Contains(null);
-        if (!areFirstsResolved || ResolveSide(later, IsRoleAction(order.ThenAction)) is not { } thens)
+        var areFirstsResolved = firstSides.Length > 0 && !firstSides.Contains(null);
+        if (!areFirstsResolved || ResolveSide(later, IsRoleAction(order.ThenAction)) is not { } thenResources)
         {
             ReportMissingResource(order.Id, [.. earlier, later]);
             return;
         }
 
-        var alternatives = firsts.SelectMany(each => each ?? []).Distinct().ToList();
+        var alternatives = firstSides.SelectMany(each => each ?? []).Distinct().ToList();
         var alternativesText =
             string.Join(" or ", alternatives.Select(first => OrderConstraint.Word(order.FirstAction) + first.Name));
-        foreach (var then in thens)
+        foreach (var then in thenResources)
             _orders.Add(OrderConstraint.AfterAny(
                 [.. alternatives.Select(first => first.Id)], order.FirstAction, then.Id, order.ThenAction,
                 order.Symmetrical)
@@ -352,18 +352,18 @@ internal sealed class ConstraintImport(
     private void AddPair(OrderConstraint pair)
     {
         if (ResolveSide(pair.First, IsRoleAction(pair.FirstAction)) is not { } firsts
-            || ResolveSide(pair.Then, IsRoleAction(pair.ThenAction)) is not { } thens)
+            || ResolveSide(pair.Then, IsRoleAction(pair.ThenAction)) is not { } thenResources)
             ReportMissingResource(pair.Id, pair.First, pair.Then);
-        else if (firsts.Intersect(thens).Any()) ReportOmitted(pair.Id, "both sides are the same resource here");
+        else if (firsts.Intersect(thenResources).Any()) ReportOmitted(pair.Id, "both sides are the same resource here");
         // In Pacemaker, a resource that is ordered after a clone needs only one running instance.
         else if (pair is { Kind: OrderKind.Mandatory, FirstAction: "start" }
             && resources.FindUniqueClone(resources.NameOf(pair.First) ?? "") is { } clone
             && !resources.RequiresAllInstances(clone))
-            AddAfterAny(pair, [pair.First], pair.Then);
+            AddOrderAfterAny(pair, [pair.First], pair.Then);
         else
             _orders.AddRange(
                 from first in firsts
-                from then in thens
+                from then in thenResources
                 select pair with
                 {
                     Id = $"{OrderConstraint.Word(pair.FirstAction)}{first.Name} then "
@@ -399,9 +399,9 @@ internal sealed class ConstraintImport(
     /// </summary>
     private (string Id, string Name)[]? ResolveSide(string id, bool needsRoles)
     {
-        if (resources.NameOf(id) is not { } name || ExpandInstances(name, needsRoles) is not { } parts) return null;
-        if (needsRoles) return [(parts[0], name)];
-        return Array.ConvertAll(parts, part => (part, part));
+        if (resources.NameOf(id) is not { } name || ExpandInstances(name, needsRoles) is not { } instanceNames) return null;
+        if (needsRoles) return [(instanceNames[0], name)];
+        return Array.ConvertAll(instanceNames, part => (part, part));
     }
 
     /// <summary>Whether a role is Promoted or Unpromoted, which only a promotable clone has.</summary>
@@ -420,7 +420,7 @@ internal sealed class ConstraintImport(
         id, resourceIds.FirstOrDefault(each => resources.NameOf(each) is null) switch
         {
             null => "it names a role that the resource does not have here",
-            var device when fencing.TargetsOf(device) is not null => $"the fence device {device} is no resource here",
+            var device when fencing.FindTargets(device) is not null => $"the fence device {device} is no resource here",
             var missing => $"no resource '{missing}' was imported",
         });
 
@@ -431,7 +431,7 @@ internal sealed class ConstraintImport(
     /// Returns the group that a CIB id was imported into, or null. For a unique clone this is the pattern from which
     /// its instances are copied.
     /// </summary>
-    private ResourceGroup? GroupOf(string id) =>
+    private ResourceGroup? FindImportedGroup(string id) =>
         resources.NameOf(id) is { } name
             ? resources.FindUniqueClone(name)?.Pattern ?? resources.FindGroup(name)
             : null;

@@ -16,9 +16,9 @@ namespace Ocf.Pacemaker;
 /// target resets itself, which includes a poison pill. To "consume" a parameter is to read it and mark it as
 /// translated. A '|' in its name separates alternatives, of which the first that is set counts.
 /// </remarks>
-/// <param name="path">The resource first, followed by the group and the clone that contain it, if any.</param>
+/// <param name="resourcePath">The resource first, followed by the group and the clone that contain it, if any.</param>
 internal sealed class DeviceImport(
-    ResourceDefinition[] path, NodeImport nodes, ClusterConfiguration cluster, ImportLedger ledger)
+    ResourceDefinition[] resourcePath, NodeImport nodes, ClusterConfiguration cluster, ImportLedger ledger)
 {
     private const string HostList = "pcmk_host_list";
     private const string DelayBase = "pcmk_delay_base";
@@ -30,17 +30,17 @@ internal sealed class DeviceImport(
         + "fence_amt* fence_alom";
 
     // path[0] is the stonith resource itself.
-    private readonly string _id = path[0].Id;
+    private readonly string _id = resourcePath[0].Id;
 
     /// <summary>How to replace the resource's agent, or null if it is not a legacy agent.</summary>
-    private readonly LegacyAgent? _legacy = LegacyAgent.Find(path[0].Type);
-    private readonly Attributes _meta = new(ledger, path.Select(each => each.Meta)) { Impact = ImportImpact.Fencing };
+    private readonly LegacyAgent? _legacyAgent = LegacyAgent.Find(resourcePath[0].Type);
+    private readonly Attributes _meta = new(ledger, resourcePath.Select(each => each.Meta)) { Impact = ImportImpact.Fencing };
 
     private readonly Attributes _parameters =
-        new(ledger, path.Select(each => each.Parameters)) { Impact = ImportImpact.Fencing };
+        new(ledger, resourcePath.Select(each => each.Parameters)) { Impact = ImportImpact.Fencing };
 
     /// <summary>Returns true for a reboot, false for a power-off, and null for any other action.</summary>
-    public static bool? IsReboot(string action) => action.ToLowerInvariant() switch
+    public static bool? ParseIsReboot(string action) => action.ToLowerInvariant() switch
     {
         "reboot" => true,
         "off" or "poweroff" => false,
@@ -48,18 +48,18 @@ internal sealed class DeviceImport(
     };
 
     /// <summary>Returns the fence device, or null if it is left out.</summary>
-    /// <param name="reboots">Whether <c>stonith-action</c> asks for a reboot.</param>
+    /// <param name="isRebootRequested">Whether <c>stonith-action</c> asks for a reboot.</param>
     /// <param name="likelyTarget">The target to assume for a single-machine device that does not name its node.</param>
     /// <param name="sbd">Completes a watchdog or poison pill device.</param>
-    public FencingDevice? Translate(bool reboots, NodeSet likelyTarget, SbdImport sbd)
+    public FencingDevice? Translate(bool isRebootRequested, NodeSet likelyTarget, SbdImport sbd)
     {
-        var agent = SbdImport.HasDisk(path[0]) ? FencingDevice.PoisonPillAgent : _legacy?.Agent ?? path[0].Type;
+        var agent = SbdImport.UsesSbdDisk(resourcePath[0]) ? FencingDevice.PoisonPillAgent : _legacyAgent?.Agent ?? resourcePath[0].Type;
         if (_meta.Consume("target-role", CibValue.ParseRole) == Role.Stopped) return Omit("it is disabled");
         if (!agent.StartsWith("fence_", StringComparison.Ordinal) || agent == "fence_legacy")
             return Omit($"no fence agent is known to replace {agent}; add a device with a fence_* agent");
         if (agent == FencingDevice.WatchdogAgent && cluster.Quorum.TwoNode)
             return Omit(SbdImport.TwoNodeWatchdogMessage);
-        foreach (var operation in path[0].Operations)
+        foreach (var operation in resourcePath[0].Operations)
             ledger.Omit(
                 operation, ImportImpact.Cosmetic,
                 $"the operation {operation.Name} of {_id} is left out: Ocf checks each device once a minute");
@@ -75,13 +75,13 @@ internal sealed class DeviceImport(
                 _id, ImportImpact.Operation,
                 $"the heuristic {_id} guards all devices of its level, also those that are listed before it, "
                 + "but does not keep a node without quorum from fencing itself");
-        var map = HostMap.Read(_parameters.Consume(HostMap.Parameter) ?? "");
-        if (_legacy is not null) map = [.. _legacy.ConsumeHosts(_parameters), .. map];
+        var hostMap = HostMap.Read(_parameters.Consume(HostMap.Parameter) ?? "");
+        if (_legacyAgent is not null) hostMap = [.. _legacyAgent.ConsumeHosts(_parameters), .. hostMap];
         device = device with { Parameters = device.IsWatchdog ? [] : ImportParameters(device) };
-        device = WithAction(device, reboots);
-        device = device with { Targets = ImportTargets(device, map, likelyTarget) };
+        device = WithAction(device, isRebootRequested);
+        device = device with { Targets = ImportTargets(device, hostMap, likelyTarget) };
         device = WithDelays(device);
-        return device.IsWatchdog ? sbd.CompleteDevice(device, path[0], _parameters) : WithHostMap(device, map);
+        return device.IsWatchdog ? sbd.CompleteDevice(device, resourcePath[0], _parameters) : WithHostMap(device, hostMap);
     }
 
     private FencingDevice? Omit(string reason)
@@ -98,19 +98,19 @@ internal sealed class DeviceImport(
     {
         var rules = new FenceParameters(device);
         var supportedNames = _parameters.Names.Where(StaysWithDevice);
-        if (_legacy is not null)
+        if (_legacyAgent is not null)
             ledger.Add(
-                _id, _legacy.MissingSetup is null ? ImportImpact.Setup : ImportImpact.Fencing,
-                $"{path[0].Type} of {_id} became {device.Agent}: "
-                + $"{_legacy.MissingSetup ?? "install and test that agent"}");
-        return [.. _legacy?.Translate(_parameters) ?? [], .. _parameters.ConsumeAll(supportedNames)];
+                _id, _legacyAgent.MissingSetup is null ? ImportImpact.Setup : ImportImpact.Fencing,
+                $"{resourcePath[0].Type} of {_id} became {device.Agent}: "
+                + $"{_legacyAgent.MissingSetup ?? "install and test that agent"}");
+        return [.. _legacyAgent?.Translate(_parameters) ?? [], .. _parameters.ConsumeAll(supportedNames)];
 
         bool StaysWithDevice(string name)
         {
             if (name is HostMap.Parameter or "priority") return false;
             var value = _parameters.Peek(name) ?? "";
             if (rules.WhyIgnored(name, value) is not null) return false;
-            if (_legacy is not null && !name.StartsWith("pcmk_", StringComparison.Ordinal)) return false;
+            if (_legacyAgent is not null && !name.StartsWith("pcmk_", StringComparison.Ordinal)) return false;
             var isStandardRebootAction = name == RebootAction && ParseRebootAction(value) is not null;
             return !isStandardRebootAction;
         }
@@ -121,42 +121,42 @@ internal sealed class DeviceImport(
     /// action.
     /// </summary>
     private bool? ParseRebootAction(string action) =>
-        IsReboot(action) ?? (action == _parameters.Peek("pcmk_off_action") ? false : null);
+        ParseIsReboot(action) ?? (action == _parameters.Peek("pcmk_off_action") ? false : null);
 
     /// <summary>
     /// Sets whether the device reboots, and its timeout. Old configurations have <c>action</c> in place of
     /// <c>pcmk_reboot_action</c>.
     /// </summary>
-    private FencingDevice WithAction(FencingDevice device, bool reboots)
+    private FencingDevice WithAction(FencingDevice device, bool isRebootRequested)
     {
         // ImportParameters has kept the reboot action among the parameters only if it is a custom one.
-        var isCustom = device.Parameters.Any(each => each.Key == RebootAction);
+        var hasCustomRebootAction = device.Parameters.Any(each => each.Key == RebootAction);
 
         // Only a device that switches power can reboot a node. A fabric device cuts storage or network instead.
         var isPowerSwitch = device is { IsWatchdog: false, IsKdump: false, IsHeuristic: false }
             && !new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
 
         // A reboot is allowed unless the device's action is explicitly a power-off (false). Null means not set.
-        var deviceAllowsReboot = isCustom || _parameters.Consume($"{RebootAction}|action", ParseRebootAction) != false;
-        var timeoutNames = reboots && deviceAllowsReboot
+        var deviceAllowsReboot = hasCustomRebootAction || _parameters.Consume($"{RebootAction}|action", ParseRebootAction) != false;
+        var timeoutNames = isRebootRequested && deviceAllowsReboot
             ? "pcmk_reboot_timeout|pcmk_off_timeout"
             : "pcmk_off_timeout|pcmk_reboot_timeout";
         return device with
         {
-            Reboots = reboots && deviceAllowsReboot && isPowerSwitch,
+            Reboots = isRebootRequested && deviceAllowsReboot && isPowerSwitch,
             Timeout = _parameters.Consume(timeoutNames, CibValue.ParseTimeout) ?? cluster.Properties.FencingTimeout,
         };
     }
 
     /// <summary>Determines which nodes the device can fence, from its host list and host map.</summary>
     private NodeSet ImportTargets(
-        FencingDevice device, IReadOnlyList<(string Node, string Plug)> map, NodeSet likelyTarget)
+        FencingDevice device, IReadOnlyList<(string Node, string Plug)> hostMap, NodeSet likelyTarget)
     {
-        var listed = (_parameters.Consume(HostList) ?? "")
+        var listedHosts = (_parameters.Consume(HostList) ?? "")
             .Split([' ', ',', ';', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries);
-        string[] namedHosts = [.. listed.Concat(map.Select(entry => entry.Node))];
+        string[] namedHosts = [.. listedHosts.Concat(hostMap.Select(entry => entry.Node))];
         // The host list may also name plugs, so report only a name that is neither a node nor a plug.
-        foreach (var name in namedHosts.Where(each => nodes.Find(each) is null && map.All(entry => entry.Plug != each)))
+        foreach (var name in namedHosts.Where(each => nodes.Find(each) is null && hostMap.All(entry => entry.Plug != each)))
             ledger.Add(_id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
         // With pcmk_host_check=none, Pacemaker assumes that the device can fence any node.
         var fencesAll = _parameters.Consume<bool>("pcmk_host_check", ParseIsHostCheckOff) == true;
@@ -178,8 +178,8 @@ internal sealed class DeviceImport(
         }
 
         // Find the node of that one machine: from the host list or map, or else from the plug, or else by a guess.
-        var targets = nodes.FindAll(listed.Length > 0 ? listed : namedHosts);
-        if (targets.Count > 1 && (plug is null || map.Count == 0))
+        var targets = nodes.FindAll(listedHosts.Length > 0 ? listedHosts : namedHosts);
+        if (targets.Count > 1 && (plug is null || hostMap.Count == 0))
             ledger.Add(_id, ImportImpact.Fencing, $"{_id} switches one machine for several nodes: limit 'targets'");
         if (namedHosts.Length > 0) return targets;
         if (nodes.Find(plug) is { } node) return NodeSet.Of(node);
@@ -204,7 +204,7 @@ internal sealed class DeviceImport(
     /// </summary>
     private FencingDevice WithDelays(FencingDevice device)
     {
-        var byTarget = new TimeSpan[nodes.All.Count];
+        var delaysByTarget = new TimeSpan[nodes.All.Count];
         var maxDelay = _parameters.ConsumeDuration("pcmk_delay_max");
         var text = _parameters.Consume(DelayBase) ?? "0";
         // The value is either a map from nodes to delays, or one delay for all targets, which gets the empty name.
@@ -216,7 +216,7 @@ internal sealed class DeviceImport(
             {
                 // A maximum that is set caps the base delay.
                 var delay = maxDelay > TimeSpan.Zero && maxDelay < time ? maxDelay : time;
-                foreach (var target in targets) byTarget[target.Index] = delay;
+                foreach (var target in targets) delaysByTarget[target.Index] = delay;
             }
             else
             {
@@ -227,21 +227,21 @@ internal sealed class DeviceImport(
 
         // Ocf's plain delay belongs to the node that fences. It is equivalent to Pacemaker's delays if each node would
         // wait equally long for all of its targets. So collect the distinct delays that each fencing node would have.
-        var byNode = nodes.Ids.Select(node => (device.Targets - node).Select(each => byTarget[each.Index]).Distinct());
-        return byNode.All(delays => delays.Count() <= 1)
-            ? device with { DelayMax = maxDelay, Delays = [.. byNode.Select(delays => delays.FirstOrDefault())] }
-            : device with { DelayMax = maxDelay, Delays = new TimeSpan[byTarget.Length], TargetDelays = byTarget };
+        var delaysByFencingNode = nodes.Ids.Select(node => (device.Targets - node).Select(each => delaysByTarget[each.Index]).Distinct());
+        return delaysByFencingNode.All(delays => delays.Count() <= 1)
+            ? device with { DelayMax = maxDelay, Delays = [.. delaysByFencingNode.Select(delays => delays.FirstOrDefault())] }
+            : device with { DelayMax = maxDelay, Delays = new TimeSpan[delaysByTarget.Length], TargetDelays = delaysByTarget };
     }
 
     /// <summary>
     /// Adds the host map where one is needed. The device still knows a renamed node by its previous name.
     /// </summary>
-    private FencingDevice WithHostMap(FencingDevice device, IReadOnlyList<(string Node, string Plug)> map)
+    private FencingDevice WithHostMap(FencingDevice device, IReadOnlyList<(string Node, string Plug)> hostMap)
     {
         // Without a fixed key, fence_scsi gets each node's reservation key through the host map.
         var needsKeys = device.Agent == "fence_scsi" && _parameters.Peek("key") is null
             && _parameters.Peek("pcmk_host_argument") != "key";
-        var plugsByNode = map.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
+        var plugsByNode = hostMap.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
         // The map lists the nodes of the original map first, and then the other targets.
         var orderedNodes =
             plugsByNode.Select(each => each.Key).OfType<NodeId>().Union(device.Targets.Select(node => node));

@@ -19,7 +19,7 @@ internal sealed class FencingImport(
     private readonly List<FencingDevice> _devices = [];
 
     // The targets of each device, and of each clone or group that consists only of devices, by its id in the CIB.
-    private readonly Dictionary<string, NodeSet> _targets = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, NodeSet> _targetsById = new(StringComparer.Ordinal);
 
     /// <summary>Returns the resource without its fence devices, or null if nothing else remains.</summary>
     public static ResourceDefinition? WithoutDevices(ResourceDefinition resource)
@@ -32,7 +32,7 @@ internal sealed class FencingImport(
     /// <summary>
     /// Returns the targets of a fence device, or of a clone or group of devices. Returns null for any other id.
     /// </summary>
-    public NodeSet? TargetsOf(string id) => _targets.TryGetValue(id, out var targets) ? targets : null;
+    public NodeSet? FindTargets(string id) => _targetsById.TryGetValue(id, out var targets) ? targets : null;
 
     /// <summary>Returns the cluster with the imported fence devices and levels.</summary>
     /// <param name="sbdFile">The settings of SBD; empty if its file was not given.</param>
@@ -40,7 +40,7 @@ internal sealed class FencingImport(
     public ClusterConfiguration AddTo(ClusterConfiguration cluster, CorosyncSection sbdFile)
     {
         var sbd = new SbdImport(sbdFile, options, cluster, ledger);
-        var reboots = options.Consume(ActionOption, DeviceImport.IsReboot) ?? true;
+        var reboots = options.Consume(ActionOption, DeviceImport.ParseIsReboot) ?? true;
         foreach (var resource in input.Resources) ImportDevices([resource]);
         var watchdog = sbd.CreateImpliedWatchdog(_devices);
         if (watchdog is not null) _devices.Add(watchdog);
@@ -74,7 +74,7 @@ internal sealed class FencingImport(
                 }
             }
 
-            _targets[resource.Id] = targets;
+            _targetsById[resource.Id] = targets;
             return targets;
         }
     }
@@ -106,7 +106,7 @@ internal sealed class FencingImport(
     private List<FencingLevel> BuildTopology(FencingDevice? watchdog)
     {
         var topology = new List<FencingLevel>();
-        var unused = levels.ToList();
+        var unusedLevels = levels.ToList();
         foreach (var node in nodes.Ids)
         {
             // A level selects its nodes by name (Target), by pattern or by attribute, and a node obeys the levels of
@@ -115,14 +115,14 @@ internal sealed class FencingImport(
             var matching = levels.Where(level => AppliesTo(level, node)).OrderBy(level => level.Target is null);
             var levelsBySelector = matching.GroupBy(level => (level.Pattern, level.Attribute));
             var levelsOfNode = levelsBySelector.FirstOrDefault()?.ToList() ?? [];
-            unused.RemoveAll(levelsOfNode.Contains);
+            unusedLevels.RemoveAll(levelsOfNode.Contains);
             var imported = levelsOfNode.OrderBy(level => level.Index).GroupBy(level => level.Index)
                 .Select(sameIndex => BuildLevel(node, [.. sameIndex])).OfType<FencingLevel>().ToList();
             topology.AddRange(imported);
             if (imported.Count > 0 && watchdog is not null) topology.Add(new FencingLevel(node, [watchdog]));
         }
 
-        foreach (var element in unused.Select(level => level.Element))
+        foreach (var element in unusedLevels.Select(level => level.Element))
             ledger.Omit(element, ImportImpact.Fencing, $"the level {element.Id} is left out: it applies to no node");
         return topology;
     }
@@ -136,16 +136,16 @@ internal sealed class FencingImport(
     }
 
     /// <summary>Merges a node's CIB levels with the same index into one. Returns null if it is left out.</summary>
-    private FencingLevel? BuildLevel(NodeId node, CibFencingLevel[] parts)
+    private FencingLevel? BuildLevel(NodeId node, CibFencingLevel[] sameIndexLevels)
     {
-        var deviceIds = parts.SelectMany(part => part.Devices).Select(NameSanitizer.Sanitize).Distinct().ToList();
-        var found = deviceIds.SelectMany(
+        var deviceIds = sameIndexLevels.SelectMany(part => part.Devices).Select(NameSanitizer.Sanitize).Distinct().ToList();
+        var usableDevices = deviceIds.SelectMany(
             id => _devices.Where(device => device.Id == id && device.Targets.Contains(node))).ToList();
-        var canAllFenceNode = found.Count == deviceIds.Count;
-        if (canAllFenceNode && found.Count is > 0 and <= FencingLevel.MaxDevices) return new(node, found);
+        var canAllFenceNode = usableDevices.Count == deviceIds.Count;
+        if (canAllFenceNode && usableDevices.Count is > 0 and <= FencingLevel.MaxDevices) return new(node, usableDevices);
         ledger.Add(
-            parts[0].Element, ImportImpact.Fencing,
-            $"the level {parts[0].Element.Id} is left out: it needs 1 to {FencingLevel.MaxDevices} devices that all "
+            sameIndexLevels[0].Element, ImportImpact.Fencing,
+            $"the level {sameIndexLevels[0].Element.Id} is left out: it needs 1 to {FencingLevel.MaxDevices} devices that all "
             + $"can fence {nodes.NameOf(node)}");
         return null;
     }

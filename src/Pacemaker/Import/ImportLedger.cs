@@ -4,7 +4,7 @@ using Ocf.Resources;
 namespace Ocf.Pacemaker;
 
 /// <summary>
-/// Records which settings an import has consumed, and collects its remarks. <see cref="Close"/> walks the whole input
+/// Records which settings an import has consumed, and collects its remarks. <see cref="Finish"/> walks the whole input
 /// and reports the rest, so a setting that no translation knows cannot be dropped silently.
 /// </summary>
 /// <remarks>
@@ -33,7 +33,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
 
     /// <summary>Returns the CIB element of a source, or null if the readers generated the source.</summary>
     /// <param name="source">An element, its id, or the node, operation or set that was read from it.</param>
-    public CibElement? ElementOf(object? source) => source switch
+    public CibElement? FindElement(object? source) => source switch
     {
         null or CibElement => source as CibElement,
         string id => _byId[id].FirstOrDefault(),
@@ -47,9 +47,9 @@ internal sealed class ImportLedger(string file, CibTree tree)
     public void MarkOverridden(CibElement pair) => _overridden.Add(pair);
 
     /// <summary>Adds a remark at the line of its source, or at the start of the CIB if that is unknown.</summary>
-    /// <param name="source">An element, its id, or an object read from it. See <see cref="ElementOf"/>.</param>
+    /// <param name="source">An element, its id, or an object read from it. See <see cref="FindElement"/>.</param>
     public void Add(object? source, ImportImpact impact, string message) =>
-        Add(file, (ElementOf(source) ?? tree.Root).Line, impact, message);
+        Add(file, (FindElement(source) ?? tree.Root).Line, impact, message);
 
     public void Add(CorosyncSection section, string key, ImportImpact impact, string message) =>
         Add(section.File, section.Lines.GetValueOrDefault(key, section.Line), impact, message);
@@ -73,7 +73,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// </summary>
     public void AddTimeoutRemark(CibElement? operation, string resource, ImportImpact impact, string message)
     {
-        Add(operation ?? ElementOf(resource), impact, message);
+        Add(operation ?? FindElement(resource), impact, message);
         _remarks[^1] = _remarks[^1] with { NamesDefaultTimeout = operation is null };
     }
 
@@ -81,12 +81,12 @@ internal sealed class ImportLedger(string file, CibTree tree)
     public void Omit(object source, ImportImpact impact, string message)
     {
         Add(source, impact, message);
-        if (ElementOf(source) is { } element) _omitted.Add(element);
+        if (FindElement(source) is { } element) _omitted.Add(element);
     }
 
     /// <summary>Reports every setting that was not consumed.</summary>
     /// <returns>All remarks, the most severe first. At equal impact, those about the CIB come first.</returns>
-    public List<ImportRemark> Close(IEnumerable<CorosyncSection> sections)
+    public List<ImportRemark> Finish(IEnumerable<CorosyncSection> sections)
     {
         ReportUnconsumed(tree.Root, ImportImpact.Operation);
         foreach (var section in sections) ReportUnconsumed(section);
@@ -96,7 +96,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
     /// <summary>
     /// Describes a setting and its owner. Secret values are omitted, because a remark may end up in a report.
     /// </summary>
-    public static string Describe(string name, string value, CibElement? element)
+    public static string DescribeSetting(string name, string value, CibElement? element)
     {
         // The parameters of an alert or its recipient are all treated as secret.
         var isSecret = Secrets.IsSecret(name, value)
@@ -149,7 +149,7 @@ internal sealed class ImportLedger(string file, CibTree tree)
         if (element is { IsRead: false, Parent: { } parent })
         {
             // An empty list of access rights loses nothing.
-            if (element is { Name: "acls", Content: [] }) return;
+            if (element is { Name: "acls", UnmarkedChildren: [] }) return;
             if (Leftovers.Classify($"<{parent.Name}>", element.Name, "", defaultImpact) is var (impact, reason))
                 Add(element, impact, $"<{element.Name}> in <{parent.Name}> is left out: {reason}");
             return;
@@ -162,12 +162,12 @@ internal sealed class ImportLedger(string file, CibTree tree)
         foreach (var (name, value, line, use) in element.UnreadAttributes)
         {
             if (use == CibUse.Invalid)
-                Add(file, line, defaultImpact, $"{Describe(name, value, element)} is left out: Ocf has no such value");
+                Add(file, line, defaultImpact, $"{DescribeSetting(name, value, element)} is left out: Ocf has no such value");
             else if (Leftovers.Classify($"<{element.Name}>", name, value, defaultImpact) is var (impact, reason))
-                Add(file, line, impact, $"{Describe(name, value, element)} is left out: {reason}");
+                Add(file, line, impact, $"{DescribeSetting(name, value, element)} is left out: {reason}");
         }
 
-        foreach (var child in element.Content) ReportUnconsumed(child, defaultImpact);
+        foreach (var child in element.UnmarkedChildren) ReportUnconsumed(child, defaultImpact);
     }
 
     private void ReportUnconsumedPair(CibElement pair, CibElement set, ImportImpact defaultImpact)
@@ -189,11 +189,11 @@ internal sealed class ImportLedger(string file, CibTree tree)
             classification = (ImportImpact.Cosmetic, "it is overridden or applies to nothing, in Pacemaker too");
         else if (set.Child("rule") is not null)
             classification = (
-                Attributes.ImpactOf(name, defaultImpact), "only a location can depend on the node or the date here");
+                Attributes.InferImpact(name, defaultImpact), "only a location can depend on the node or the date here");
         else classification = Leftovers.Classify(context, name, value, defaultImpact);
 
         // A null classification means that the pair is harmless, and does not match this pattern.
         if (classification is var (impact, reason))
-            Add(pair, impact, $"{Describe(name, value ?? "", pair)} is left out: {reason}");
+            Add(pair, impact, $"{DescribeSetting(name, value ?? "", pair)} is left out: {reason}");
     }
 }

@@ -39,7 +39,7 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
         var sbdSettings = SbdImport.Parse(sbd?.Name ?? "", sbd?.Text ?? "");
         var import = new ClusterImport(input, tree, corosyncFile, sbdSettings, ledger);
         var cluster = import.Build();
-        return new ImportedCluster(cluster, ledger.Close([.. corosyncFile?.Sections ?? [], sbdSettings]))
+        return new ImportedCluster(cluster, ledger.Finish([.. corosyncFile?.Sections ?? [], sbdSettings]))
         {
             Names = import.Names,
             CorosyncIds = import.CorosyncIds,

@@ -98,7 +98,7 @@ internal static class Leftovers
         string context, string name, string value, ImportImpact defaultImpact)
     {
         // The third form lets a pattern such as NAME=true match every spelling of a Boolean.
-        string[] forms = [name, $"{name}={value}", $"{name}={CibValue.ParseBoolean(value)}"];
+        string[] settingForms = [name, $"{name}={value}", $"{name}={CibValue.ParseBoolean(value)}"];
         if (HarmlessSettings.Any(row => MatchesRow(row.Contexts, row.Settings))) return null;
         return UnsupportedSettings.Where(row => MatchesRow(row.Contexts, row.Settings))
             .Select(row => (row.Impact, row.Why))
@@ -107,7 +107,7 @@ internal static class Leftovers
         // The rows for meta attributes also apply to those of a group.
         bool MatchesRow(string contexts, string settings) =>
             (Matches(contexts, context) || (context == "group" && Matches(contexts, "meta")))
-            && forms.Any(form => Matches(settings, form));
+            && settingForms.Any(form => Matches(settings, form));
     }
 
     /// <summary>Whether the text matches one of the space-separated wildcard patterns.</summary>

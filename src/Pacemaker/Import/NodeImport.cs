@@ -29,7 +29,7 @@ internal sealed class NodeImport
 
         // This begins as all members of the CIB. MatchListedNodes removes those that are listed.
         var unlisted = nodesWithoutConnection.FindAll(node => node.Kind == NodeKind.Member);
-        CheckCount(Math.Max(listed.Count, unlisted.Count));
+        CheckNodeCount(Math.Max(listed.Count, unlisted.Count));
         var matches = MatchListedNodes(listed, unlisted);
 
         // Each network must reach every node, and unlisted and remote nodes have only one address.
@@ -60,7 +60,7 @@ internal sealed class NodeImport
     public int RingCount { get; }
 
     /// <summary>A placeholder address from the range reserved for documentation, which no machine has.</summary>
-    private string PlaceholderAddress => $"192.0.2.{_nodes.Count + 1}";
+    private string NextPlaceholderAddress => $"192.0.2.{_nodes.Count + 1}";
 
     /// <summary>Whether the resource is Pacemaker's connection to a remote node. Ocf needs no such resource.</summary>
     public static bool IsConnection(ResourceDefinition resource) =>
@@ -86,7 +86,7 @@ internal sealed class NodeImport
         return 1 + furtherRings.Count();
     }
 
-    private static void CheckCount(int count)
+    private static void CheckNodeCount(int count)
     {
         if (count == 0) throw new XmlException("this CIB has no nodes; give a corosync.conf with a nodelist too");
         if (count > NodeSet.Capacity)
@@ -153,7 +153,7 @@ internal sealed class NodeImport
             CorosyncIds[NameSanitizer.Sanitize(name)] = id;
         if (!AddressText.IsHost(address))
         {
-            address = PlaceholderAddress;
+            address = NextPlaceholderAddress;
             _ledger.Add(
                 section, "ring0_addr", ImportImpact.Setup, $"the IP address of {name} is not known: replace {address}");
         }
@@ -172,13 +172,13 @@ internal sealed class NodeImport
             _ledger.Add(
                 node, ImportImpact.Quorum,
                 $"corosync.conf lacks {node.Name}, which has a vote here: remove the node, or replace "
-                + $"{PlaceholderAddress}");
+                + $"{NextPlaceholderAddress}");
         else
             _ledger.Add(
                 node, ImportImpact.Setup,
-                $"the address of {node.Name} is not known: replace {PlaceholderAddress}"
+                $"the address of {node.Name} is not known: replace {NextPlaceholderAddress}"
                 + (hasCorosyncFile ? "" : ", or give corosync.conf too"));
-        Add(node, new NodeConfiguration(node.Name, Votes: 1, PlaceholderAddress));
+        Add(node, new NodeConfiguration(node.Name, Votes: 1, NextPlaceholderAddress));
     }
 
     private void AddRemote(ResourceDefinition connection, NodeDefinition? node)
@@ -193,7 +193,7 @@ internal sealed class NodeImport
                 each, ImportImpact.Operation, $"the operations of {name} are left out: heartbeats watch a remote node");
         if (!AddressText.IsHost(address))
         {
-            address = PlaceholderAddress;
+            address = NextPlaceholderAddress;
             _ledger.Add(name, ImportImpact.Setup, $"the address of {name} is not known: replace {address}");
         }
 
@@ -203,7 +203,7 @@ internal sealed class NodeImport
     /// <summary>Adds a node under a name that Ocf accepts, with the attributes of its CIB node, if any.</summary>
     private void Add(NodeDefinition? source, NodeConfiguration node)
     {
-        CheckCount(_nodes.Count + 1);
+        CheckNodeCount(_nodes.Count + 1);
         var name = NameSanitizer.Sanitize(node.Name);
         var attributes = new Attributes(_ledger, source?.Attributes ?? []);
         if (name != node.Name)
@@ -211,7 +211,7 @@ internal sealed class NodeImport
                 source, ImportImpact.Setup,
                 $"{node.Name} is called {name} here: {NameSanitizer.ExplainChange(node.Name)}");
         // A node's score matters only when planning from a CIB, so it need not be reported as left out.
-        _ledger.ElementOf(source)?.IgnoreAttributes("score");
+        _ledger.FindElement(source)?.IgnoreAttributes("score");
         _pacemakerNames.Add(node.Name);
         _nodes.Add(node with
         {

@@ -106,7 +106,7 @@ internal sealed class OperationImport(
         foreach (var each in definition.Operations)
         {
             var operation = ReadOperation(each, definition);
-            var name = $"the operation {each.Name} of {definition.Id}";
+            var description = $"the operation {each.Name} of {definition.Id}";
             var isDisabled = !each.Enabled || !operation.Meta.ConsumeBoolean("enabled", defaultValue: true);
             var isRecurring = each.IntervalMs > 0;
             var isNeverCalled =
@@ -114,18 +114,18 @@ internal sealed class OperationImport(
             var isDuplicate =
                 each.IntervalMs == 0 && used.Exists(other => other.Source.IntervalMs == 0 && other.Name == each.Name);
             if (isDisabled)
-                ledger.Omit(each, ImportImpact.Cosmetic, $"{name} is left out: it is disabled");
+                ledger.Omit(each, ImportImpact.Cosmetic, $"{description} is left out: it is disabled");
             else if (isRecurring && each.Name != "monitor")
-                ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: only a monitor has an interval here");
+                ledger.Omit(each, ImportImpact.Operation, $"{description} is left out: only a monitor has an interval here");
             else if (isNeverCalled)
-                ledger.Omit(each, ImportImpact.Cosmetic, $"{name} is left out: the cluster never calls it");
+                ledger.Omit(each, ImportImpact.Cosmetic, $"{description} is left out: the cluster never calls it");
             else if (isDuplicate)
-                ledger.Omit(each, ImportImpact.Operation, $"{name} is left out: it is defined twice");
+                ledger.Omit(each, ImportImpact.Operation, $"{description} is left out: it is defined twice");
             else used.Add(operation);
 
             // Keep the ledger from reporting these attributes as unknown. ChooseOnFail reads on-fail where it matters.
-            if (each.IntervalMs == 0) ledger.ElementOf(each)?.IgnoreAttributes("role");
-            ledger.ElementOf(each)?.IgnoreAttributes("on-fail");
+            if (each.IntervalMs == 0) ledger.FindElement(each)?.IgnoreAttributes("role");
+            ledger.FindElement(each)?.IgnoreAttributes("on-fail");
         }
 
         // A reload is not implied: its timeout counts only if the CIB configures one.
@@ -145,11 +145,11 @@ internal sealed class OperationImport(
         {
             Impact = ImportImpact.Operation,
         };
-        var element = ledger.ElementOf(source);
+        var element = ledger.FindElement(source);
         var ownTimeout =
             element?.Value("timeout", CibValue.ParseTimeout) ?? CibValue.ParseTimeout(source.Timeout ?? "");
         return new Operation(
-            source, element, meta, meta.OwnOrConsume(ownTimeout, "timeout", CibValue.ParseTimeout) ?? defaultTimeout);
+            source, element, meta, meta.GetOwnValueOrConsume(ownTimeout, "timeout", CibValue.ParseTimeout) ?? defaultTimeout);
     }
 
     /// <summary>
@@ -239,10 +239,10 @@ internal sealed class OperationImport(
                 each.Name is "reload" or "reload-agent" ? ImportImpact.Cosmetic : ImportImpact.Operation,
                 $"the {each.Name} timeout of {definition.Id} became {TimeText.Write(longest)} instead of "
                 + $"{TimeText.Write(each.EffectiveTimeout)}: it is shared with "
-                + Describe(operations.First(other => other.EffectiveTimeout == longest)));
+                + DescribeOperation(operations.First(other => other.EffectiveTimeout == longest)));
         return longest;
 
-        static string Describe(Operation other)
+        static string DescribeOperation(Operation other)
         {
             if (other.Name != "monitor") return other.Name;
             if (other.Source.IntervalMs == 0) return "the probe";
@@ -309,6 +309,6 @@ internal sealed class OperationImport(
 
         /// <summary>Returns an attribute of the element or, if it has none, consumes the pair of that name.</summary>
         public T? Consume<T>(string name, Func<string, T?> parse) where T : struct =>
-            Meta.OwnOrConsume(Element?.Value(name, parse), name, parse);
+            Meta.GetOwnValueOrConsume(Element?.Value(name, parse), name, parse);
     }
 }

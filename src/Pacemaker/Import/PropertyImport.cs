@@ -18,7 +18,7 @@ internal static class PropertyImport
     public static ClusterProperties Translate(Attributes options, Attributes resourceDefaults)
     {
         var ocfDefaults = ClusterProperties.Default;
-        var health = options.Consume("node-health-strategy", ParseHealthStrategy) ?? ocfDefaults.NodeHealthStrategy;
+        var healthStrategy = options.Consume("node-health-strategy", ParseHealthStrategy) ?? ocfDefaults.NodeHealthStrategy;
         var isFencingEnabled = options.ConsumeBoolean("fencing-enabled|stonith-enabled", ocfDefaults.FencingEnabled);
         var noQuorumPolicy = options.Consume(NoQuorumPolicyName, ParseNoQuorumPolicy) ?? ocfDefaults.NoQuorumPolicy;
         var fencingTimeout =
@@ -31,10 +31,10 @@ internal static class PropertyImport
             isFencingEnabled, noQuorumPolicy, fencingTimeout, startupFencing, dcDeadtime, stickiness)
         {
             PlacementStrategy = options.Consume("placement-strategy", CibValue.ParseEnum<PlacementStrategy>) ?? default,
-            NodeHealthStrategy = health,
+            NodeHealthStrategy = healthStrategy,
             // A health score that the strategy does not use stays unread, so that it is reported as left out.
             HealthScores = HealthScores.Read(
-                (name, fallback) => health.Counts(name) ? options.ConsumeScore(name, fallback) : fallback),
+                (name, fallback) => healthStrategy.Counts(name) ? options.ConsumeScore(name, fallback) : fallback),
             StartFailureIsFatal = options.ConsumeBoolean("start-failure-is-fatal", ocfDefaults.StartFailureIsFatal),
             MaintenanceMode = options.ConsumeBoolean("maintenance-mode", ocfDefaults.MaintenanceMode),
             StopAllResources = options.ConsumeBoolean("stop-all-resources", defaultValue: false),

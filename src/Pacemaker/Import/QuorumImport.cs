@@ -25,7 +25,7 @@ internal sealed partial class QuorumImport(
     private readonly CorosyncSection _heuristics = GetSectionOrEmpty(file, "heuristics");
 
     /// <summary>The nodes of Corosync's node list, each with its <c>nodeid</c>, or null if it has none.</summary>
-    private readonly (long? Id, string Name)[] _nodes =
+    private readonly (long? Id, string Name)[] _listedNodes =
         [.. file.Nodes.Zip(members, (section, node) => (ParseNumber(section["nodeid"]), node.Name))];
 
     private int TotalVotes => members.Sum(node => node.Votes);
@@ -39,12 +39,12 @@ internal sealed partial class QuorumImport(
         var hasOtherTieBreaker = tieBreaker is not null || device is not null;
         if (twoNode && (members.Count != 2 || hasOtherTieBreaker))
         {
-            Omit(_quorum, "two_node", members.Count == 2 ? "the tie-breaker takes its place" : "it needs two nodes");
+            OmitIfSet(_quorum, "two_node", members.Count == 2 ? "the tie-breaker takes its place" : "it needs two nodes");
             twoNode = false;
         }
 
         if (twoNode && lastManStanding is not null)
-            Omit(_quorum, "last_man_standing", "two_node lets one node continue");
+            OmitIfSet(_quorum, "last_man_standing", "two_node lets one node continue");
         OmitUnlessSupported(
             _quorum, "expected_votes", $"Ocf expects the {TotalVotes} votes of the nodes", $"{TotalVotes}");
         OmitUnlessSupported(_quorum, "allow_downscale", "remove a node from the file, or use last-man-standing", "0");
@@ -87,7 +87,7 @@ internal sealed partial class QuorumImport(
     {
         const string Key = "auto_tie_breaker_node";
         if (ConsumeFlag("auto_tie_breaker")) return new AutoTieBreakerOptions(ImportPreferredNodes(_quorum, Key));
-        Omit(_quorum, Key, "auto_tie_breaker is off");
+        OmitIfSet(_quorum, Key, "auto_tie_breaker is off");
         return null;
     }
 
@@ -96,7 +96,7 @@ internal sealed partial class QuorumImport(
         const string Key = "last_man_standing_window";
         if (ConsumeFlag("last_man_standing"))
             return new(ConsumeMilliseconds(_quorum, Key, LastManStandingOptions.Default.Window));
-        Omit(_quorum, Key, "last_man_standing is off");
+        OmitIfSet(_quorum, Key, "last_man_standing is off");
         return null;
     }
 
@@ -110,7 +110,7 @@ internal sealed partial class QuorumImport(
         {
             foreach (var section in new[] { _device, _net, _heuristics })
             foreach (var key in section.Values.Keys)
-                Omit(section, key, isDisabled
+                OmitIfSet(section, key, isDisabled
                     ? "auto_tie_breaker and last_man_standing disable the device, in Corosync too"
                     : "a device needs the model net and a host");
             return null;
@@ -126,10 +126,10 @@ internal sealed partial class QuorumImport(
         OmitUnlessSupported(_net, "tls", "the arbiter always uses TLS", "on", "required");
         OmitUnlessSupported(
             _net, "keep_active_partition_tie_breaker", "the arbiter always prefers that partition", "on");
-        Omit(_net, "port", $"it is that of corosync-qnetd; the arbiter listens on {ArbiterAddress.DefaultPort}");
-        Omit(_net, "connect_timeout", "the device's 'timeout' covers connecting");
+        OmitIfSet(_net, "port", $"it is that of corosync-qnetd; the arbiter listens on {ArbiterAddress.DefaultPort}");
+        OmitIfSet(_net, "connect_timeout", "the device's 'timeout' covers connecting");
         foreach (var section in new[] { _device, _heuristics })
-            Omit(section, "sync_timeout", "'timeout' applies to changes of membership too");
+            OmitIfSet(section, "sync_timeout", "'timeout' applies to changes of membership too");
         var timeout = ConsumeMilliseconds(_device, "timeout", WitnessOptions.DefaultTimeout);
 
         // The arbiter's certificate is not known yet, so its fingerprint is a placeholder of 64 zeros.
@@ -152,7 +152,7 @@ internal sealed partial class QuorumImport(
                 RequoteForShell(_heuristics.Consume(key) ?? "")));
         if (commands.Count == 0)
         {
-            foreach (var key in _heuristics.Values.Keys) Omit(_heuristics, key, "there is no command");
+            foreach (var key in _heuristics.Values.Keys) OmitIfSet(_heuristics, key, "there is no command");
             return new HeuristicsOptions();
         }
 
@@ -181,8 +181,8 @@ internal sealed partial class QuorumImport(
         var text = section.Consume(key) ?? WitnessOptions.Lowest;
         if (text is WitnessOptions.Lowest or WitnessOptions.Highest)
         {
-            var byId = _nodes.OrderBy(node => node.Id);
-            var areIdsInListOrder = byId.SequenceEqual(_nodes);
+            var byId = _listedNodes.OrderBy(node => node.Id);
+            var areIdsInListOrder = byId.SequenceEqual(_listedNodes);
             if (areIdsInListOrder) return [text];
             var mostPreferredFirst = text == WitnessOptions.Lowest ? byId : byId.Reverse();
             return [.. mostPreferredFirst.Select(node => node.Name)];
@@ -191,7 +191,7 @@ internal sealed partial class QuorumImport(
         // Otherwise the value is a list of node ids. For an unknown id, Find returns a pair whose name is null.
         var names = new List<string>();
         foreach (var id in text.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries).Distinct())
-            if (Array.Find(_nodes, node => $"{node.Id}" == id).Name is { } name) names.Add(name);
+            if (Array.Find(_listedNodes, node => $"{node.Id}" == id).Name is { } name) names.Add(name);
             else AddRemark(section, key, $"'{id}' in {key} is left out: no node has that nodeid");
         return [.. names.DefaultIfEmpty(WitnessOptions.Lowest)];
     }
@@ -205,7 +205,7 @@ internal sealed partial class QuorumImport(
     private TimeSpan ConsumeMilliseconds(CorosyncSection section, string key, TimeSpan defaultValue)
     {
         if (ParseNumber(section.Consume(key)) is { } number) return TimeSpan.FromMilliseconds(number);
-        Omit(section, key, "it is no number of milliseconds");
+        OmitIfSet(section, key, "it is no number of milliseconds");
         return defaultValue;
     }
 
@@ -213,11 +213,11 @@ internal sealed partial class QuorumImport(
     private void OmitUnlessSupported(
         CorosyncSection section, string key, string reason, params string[] supportedValues)
     {
-        if (section.Consume(key) is { } value && !supportedValues.Contains(value)) Omit(section, key, reason);
+        if (section.Consume(key) is { } value && !supportedValues.Contains(value)) OmitIfSet(section, key, reason);
     }
 
     /// <summary>Consumes a key, and reports it as left out if it is set.</summary>
-    private void Omit(CorosyncSection section, string key, string reason)
+    private void OmitIfSet(CorosyncSection section, string key, string reason)
     {
         if (section.Consume(key) is not null)
             AddRemark(section, key, $"{key} of '{section.Name}' is left out: {reason}");

@@ -68,7 +68,7 @@ internal sealed class ResourceImport(
     {
         if (definition.Container is { } container) AddBundle(definition, container);
         else if (definition is { Kind: ResourceKind.Clone, Children: [var inner, ..] }) AddClone(definition, inner);
-        else if (TranslateGroup([definition], clone: null) is { } group) Add(group);
+        else if (TranslateGroup([definition], cloneOptions: null) is { } group) Add(group);
     }
 
     private void Add(ResourceGroup group)
@@ -89,17 +89,17 @@ internal sealed class ResourceImport(
         // the instances form an anonymous clone. An example is an IP address that must run with some replica of
         // HAProxy. So a bundle that another resource is colocated with becomes an anonymous clone, provided that its
         // replicas are identical and each can have a node to itself.
-        var isClone = UniqueImport.AreReplicasIdentical(container) && container.Replicas <= nodes.All.Count
+        var becomesAnonymousClone = UniqueImport.AreReplicasIdentical(container) && container.Replicas <= nodes.All.Count
             && input.Colocations.Any(each => each.Primary == bundle.Id && each.Score > 0);
-        CloneOptions? cloneOptions = isClone
+        CloneOptions? cloneOptions = becomesAnonymousClone
             ? new CloneOptions(container.Replicas, PromotedMax: 0, IsInterleaved: true, IsOrdered: false)
             : null;
         if (TranslateGroup([inner], cloneOptions) is not { } group) return;
-        if (isClone) Add(group);
+        if (becomesAnonymousClone) Add(group);
         else AddInstances(UniqueImport.CreateBundle(group, bundle.Id, container, ledger), inner);
     }
 
-    private void AddUnique(UniqueClone unique, ResourceDefinition inner, Attributes meta)
+    private void AddUniqueClone(UniqueClone unique, ResourceDefinition inner, Attributes meta)
     {
         var minInstances = Math.Max(1, meta.ConsumeScore("clone-min", defaultValue: 0));
         _minInstances[unique.Id] = minInstances;
@@ -147,7 +147,7 @@ internal sealed class ResourceImport(
     {
         foreach (var other in clone.Children.Skip(1))
             ledger.Omit(other.Id, ImportImpact.Placement, $"{other.Id} is left out: a clone has one resource");
-        var meta = MetaOf([clone]);
+        var meta = GetMetaAttributes([clone]);
         var isPromotable = meta.ConsumeBoolean("promotable", defaultValue: false);
         var isUnique = meta.ConsumeBoolean("globally-unique", defaultValue: false);
         var cloneOptions = isUnique ? null : ReadAnonymousCloneOptions(meta, isPromotable);
@@ -158,7 +158,7 @@ internal sealed class ResourceImport(
         if (meta.ConsumeScore("clone-max", defaultValue: 1) == 0)
             group = group with { Started = false, StaysUnpromoted = false };
         if (isPromotable && group.Started && ForbidsPromotion(meta)) group = group with { StaysUnpromoted = true };
-        if (isUnique) AddUnique(UniqueImport.CreateClone(group, meta, nodes.All.Count, isPromotable), inner, meta);
+        if (isUnique) AddUniqueClone(UniqueImport.CreateClone(group, meta, nodes.All.Count, isPromotable), inner, meta);
         else Add(group);
     }
 
@@ -194,13 +194,13 @@ internal sealed class ResourceImport(
     /// <param name="path">
     /// A resource, followed by the group and clone that contain it. The other methods use the same form.
     /// </param>
-    private Attributes MetaOf(ResourceDefinition[] path) => new(
+    private Attributes GetMetaAttributes(ResourceDefinition[] path) => new(
         ledger, new RuleContext(0) { Resource = path[0] },
         path.Select(each => each.Meta).Append(input.ResourceDefaults));
 
     /// <summary>Translates a primitive or group into a resource group.</summary>
     /// <returns>Null if it is left out.</returns>
-    private ResourceGroup? TranslateGroup(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable = false)
+    private ResourceGroup? TranslateGroup(ResourceDefinition[] path, CloneOptions? cloneOptions, bool isPromotable = false)
     {
         var definition = path[0];
         var outermostId = path[^1].Id;
@@ -219,44 +219,44 @@ internal sealed class ResourceImport(
             return null;
         }
 
-        var id = ReserveName(definition.Id);
-        _nameById[outermostId] = id;
-        _nameById[definition.Id] = id;
-        var members = memberPaths.Select((memberPath, i) => TranslateMember(memberPath, clone, isPromotable) with
+        var name = ReserveName(definition.Id);
+        _nameById[outermostId] = name;
+        _nameById[definition.Id] = name;
+        var members = memberPaths.Select((memberPath, i) => TranslateMember(memberPath, cloneOptions, isPromotable) with
         {
-            Index = _resourceCount + i, Id = isPrimitive ? id : ReserveName(memberPath[0].Id),
+            Index = _resourceCount + i, Id = isPrimitive ? name : ReserveName(memberPath[0].Id),
         }).ToList();
         // A member of an anonymous clone goes by the clone's name.
         foreach (var (memberPath, member) in memberPaths.Zip(members))
-            _nameById[memberPath[0].Id] = clone is null ? member.Id : id;
+            _nameById[memberPath[0].Id] = cloneOptions is null ? member.Id : name;
         var defaults = ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness };
-        var group = MetaOf(path).Consume(ResourceOptions.Group, defaults) with
+        var group = GetMetaAttributes(path).Consume(ResourceOptions.Group, defaults) with
         {
-            Index = _groups.Count, Id = id, Members = members, Scores = new int[nodes.All.Count],
+            Index = _groups.Count, Id = name, Members = members, Scores = new int[nodes.All.Count],
         };
-        if (!isPrimitive) group = GroupImport.Merge(group, memberPaths.ConvertAll(MetaOf), properties);
+        if (!isPrimitive) group = GroupImport.Merge(group, memberPaths.ConvertAll(GetMetaAttributes), properties);
         return group with { StaysUnpromoted = group.StaysUnpromoted && isPromotable };
     }
 
-    private Resource TranslateMember(ResourceDefinition[] path, CloneOptions? clone, bool isPromotable)
+    private Resource TranslateMember(ResourceDefinition[] path, CloneOptions? cloneOptions, bool isPromotable)
     {
         var definition = path[0];
         var parameters = new Attributes(ledger, path.Select(each => each.Parameters));
-        if (definition.Class != "ocf") ledger.ElementOf(definition.Id)?.IgnoreAttributes("provider");
+        if (definition.Class != "ocf") ledger.FindElement(definition.Id)?.IgnoreAttributes("provider");
         if (definition.Type is "o2cb" or "clvm" or "clvmd")
             ledger.Add(
                 definition.Id, ImportImpact.Placement,
                 $"{definition.Id} may not start on a real node: its daemon is untested on Ocf's Corosync libraries");
-        var resource = MetaOf(path).Consume(ResourceOptions.Meta, ResourceOptions.Defaults) with
+        var resource = GetMetaAttributes(path).Consume(ResourceOptions.Meta, ResourceOptions.Defaults) with
         {
             Agent = definition.Class == "ocf"
                 ? $"ocf:{definition.Provider}:{definition.Type}"
                 : $"{definition.Class}:{definition.Type}",
             Parameters = parameters.ConsumeAll(parameters.Names),
             Utilization = new Attributes(ledger, definition.Utilization).ConsumeUtilization(),
-            CloneOptions = clone,
+            CloneOptions = cloneOptions,
         };
-        if (MetaOf(path).Peek("migration-threshold") is not null) resource = resource.WithExplicitThreshold();
+        if (GetMetaAttributes(path).Peek("migration-threshold") is not null) resource = resource.WithExplicitThreshold();
         return operations.AddTo(resource, definition, isPromotable);
     }
 

@@ -13,12 +13,12 @@ namespace Ocf.Pacemaker;
 /// lost node has reset itself, and becomes the device's timeout. For a disk, SBD calls it <c>msgwait</c>. A
 /// <c>Consume…</c> call reads a setting and marks it as translated, whereas <c>Peek</c> only reads it.
 /// </remarks>
-/// <param name="file">The settings of <c>/etc/sysconfig/sbd</c>. Empty if that file was not given.</param>
-/// <param name="options">The cluster properties of the CIB.</param>
+/// <param name="sbdSettings">The settings of <c>/etc/sysconfig/sbd</c>. Empty if that file was not given.</param>
+/// <param name="clusterProperties">The cluster properties of the CIB.</param>
 /// <param name="cluster">The cluster as it has been imported so far.</param>
 /// <param name="ledger">Receives the remarks.</param>
 internal sealed class SbdImport(
-    CorosyncSection file, Attributes options, ClusterConfiguration cluster, ImportLedger ledger)
+    CorosyncSection sbdSettings, Attributes clusterProperties, ClusterConfiguration cluster, ImportLedger ledger)
 {
     public const string SectionName = "sbd";
     public const string TwoNodeWatchdogMessage =
@@ -30,15 +30,15 @@ internal sealed class SbdImport(
     private const int DefaultWatchdogSeconds = 5;
 
     /// <summary>Whether the resource, or one inside it, is a fence device that uses an SBD disk.</summary>
-    public static bool HasDisk(ResourceDefinition resource) =>
-        resource is { Class: "stonith", Type: "external/sbd" or "fence_sbd" } || resource.Children.Any(HasDisk);
+    public static bool UsesSbdDisk(ResourceDefinition resource) =>
+        resource is { Class: "stonith", Type: "external/sbd" or "fence_sbd" } || resource.Children.Any(UsesSbdDisk);
 
     /// <summary>
     /// Whether the cluster properties turn on watchdog fencing, which needs no disk. Any timeout but zero does, even a
     /// negative one.
     /// </summary>
-    public static bool IsDiskless(Attributes options) =>
-        CibValue.ParseTimeout(options.Peek(WatchdogTimeoutOption)?.TrimStart('-') ?? "") is not null;
+    public static bool IsDiskless(Attributes clusterProperties) =>
+        CibValue.ParseTimeout(clusterProperties.Peek(WatchdogTimeoutOption)?.TrimStart('-') ?? "") is not null;
 
     /// <summary>
     /// Parses SBD's configuration file, which consists of shell assignments. An empty value means the default.
@@ -75,13 +75,13 @@ internal sealed class SbdImport(
             return null;
         if (FindWatchdogObstacle(devices) is { } obstacle)
         {
-            options.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, $"is left out: {obstacle}");
+            clusterProperties.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, $"is left out: {obstacle}");
             return null;
         }
 
         var parameters = GetWatchdogParameters();
         var timeout = RaiseToMinimum(
-            wait, isPill: false, outcome => options.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, outcome));
+            wait, isPill: false, outcome => clusterProperties.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, outcome));
         return new FencingDevice(
             Index: devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, parameters, timeout,
             Delays: new TimeSpan[cluster.Nodes.Count]);
@@ -91,7 +91,7 @@ internal sealed class SbdImport(
     public FencingDevice CompleteDevice(FencingDevice device, ResourceDefinition resource, Attributes parameters)
     {
         var id = resource.Id;
-        var hasDisk = HasDisk(resource);
+        var hasDisk = UsesSbdDisk(resource);
 
         // The device is one of three: SBD's own agent for a disk, whose wait must be estimated; Ocf's poison pill
         // agent, whose timeout is already the wait; or a plain watchdog, whose wait is a cluster property.
@@ -116,7 +116,7 @@ internal sealed class SbdImport(
     private string? FindWatchdogObstacle(IReadOnlyList<FencingDevice> devices)
     {
         if (devices.Any(each => each.IsPoisonPill)) return "a node obeys either a poison pill or a plain watchdog";
-        if (!options.ConsumeBoolean("have-watchdog", defaultValue: true))
+        if (!clusterProperties.ConsumeBoolean("have-watchdog", defaultValue: true))
             return "have-watchdog says that SBD does not run";
         return cluster.Quorum.TwoNode ? TwoNodeWatchdogMessage : null;
     }
@@ -127,14 +127,14 @@ internal sealed class SbdImport(
     /// </summary>
     private TimeSpan? ConsumeWatchdogTimeout()
     {
-        var timeout = options.Consume(
+        var timeout = clusterProperties.Consume(
             WatchdogTimeoutOption, text => text is ['-', ..] ? GetDefaultWait() : CibValue.ParseDuration(text));
         return timeout is { Ticks: > 0 } ? timeout : null;
     }
 
     /// <summary>Returns twice SBD's watchdog timeout, which is the default wait for a node to reset itself.</summary>
     private TimeSpan GetDefaultWait() =>
-        2 * TimeSpan.FromSeconds(file.ConsumeNumber("SBD_WATCHDOG_TIMEOUT") ?? DefaultWatchdogSeconds);
+        2 * TimeSpan.FromSeconds(sbdSettings.ConsumeNumber("SBD_WATCHDOG_TIMEOUT") ?? DefaultWatchdogSeconds);
 
     /// <summary>
     /// Estimates msgwait, which is stored only on the disk. Vendors advise a fencing timeout of 1.2 times msgwait, so
@@ -163,12 +163,12 @@ internal sealed class SbdImport(
 
     /// <summary>Returns the parameter that names the watchdog device, or none if it is the default one.</summary>
     private KeyValuePair<string, string>[] GetWatchdogParameters() =>
-        file.Consume("SBD_WATCHDOG_DEV") is { } path and not "/dev/watchdog" ? [new("device", path)] : [];
+        sbdSettings.Consume("SBD_WATCHDOG_DEV") is { } path and not "/dev/watchdog" ? [new("device", path)] : [];
 
     /// <summary>Returns the first SBD disk, or a placeholder if none is known. Ocf uses only one disk.</summary>
     private string ChooseDisk(string id, Attributes parameters)
     {
-        var disks = $"{parameters.Consume("devices|sbd_device")};{file.Consume("SBD_DEVICE")}"
+        var disks = $"{parameters.Consume("devices|sbd_device")};{sbdSettings.Consume("SBD_DEVICE")}"
             .Split([';', ',', ' '], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();
         if (disks.Count > 1)
             ledger.Add(

@@ -35,7 +35,7 @@ internal static class UniqueImport
         // These are the timeouts that the container agents recommend. A start may have to pull the image.
         (string Name, long IntervalMs, string Timeout)[] operations =
             [("start", 0, "90s"), ("stop", 0, "90s"), ("monitor", 60_000, "30s")];
-        var engine = new ResourceDefinition(ResourceKind.Primitive, $"{bundle.Id}-{container.Technology}")
+        var containerResource = new ResourceDefinition(ResourceKind.Primitive, $"{bundle.Id}-{container.Technology}")
         {
             Class = "ocf",
             Provider = "heartbeat",
@@ -54,7 +54,7 @@ internal static class UniqueImport
                     Meta: [])),
             ],
         };
-        return bundle with { Kind = ResourceKind.Group, Children = [engine] };
+        return bundle with { Kind = ResourceKind.Group, Children = [containerResource] };
     }
 
     /// <summary>Whether nothing tells the replicas apart, so that they can be an anonymous clone.</summary>
@@ -76,7 +76,7 @@ internal static class UniqueImport
 
         // These two attributes only matter if the replicas have addresses, so they need no remark otherwise.
         if (container.FirstAddress is null)
-            ledger.ElementOf(bundle.Id)?.Child("network")?.IgnoreAttributes("host-netmask", "host-interface");
+            ledger.FindElement(bundle.Id)?.Child("network")?.IgnoreAttributes("host-netmask", "host-interface");
     }
 
     /// <summary>Builds the unique clone whose instances are the replicas of a bundle.</summary>

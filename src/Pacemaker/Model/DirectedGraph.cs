@@ -42,7 +42,7 @@ internal sealed class DirectedGraph
     {
         var answers = new bool[queries.Count];
         // For each component, the bits of the groups whose sources reach it.
-        var reached = new ulong[_componentOf.Length];
+        var reachedBits = new ulong[_componentOf.Length];
         var groups = Enumerable.Range(0, queries.Count)
             .GroupBy(i => queries[i].Sources)
             .Where(queryGroup => queryGroup.Key.Length > 0);
@@ -55,22 +55,22 @@ internal sealed class DirectedGraph
                 Last: queryGroup.Max(i => ComponentOf(queries[i].Target))))
             .Where(each => each.First <= each.Last)
             .OrderBy(each => each.First);
-        foreach (var pass in orderedGroups.Chunk(GroupsPerPass))
+        foreach (var batch in orderedGroups.Chunk(GroupsPerPass))
         {
-            var first = pass[0].First;
-            var last = pass.Max(each => each.Last);
+            var first = batch[0].First;
+            var last = batch.Max(each => each.Last);
 
             // Mark the sources of each group with the group's bit, and spread the bits along the edges.
-            foreach (var (bit, each) in pass.Index())
+            foreach (var (bit, each) in batch.Index())
             foreach (var source in each.Questions.Key.Select(ComponentOf).Where(component => component <= last))
-                reached[source] |= 1UL << bit;
-            Propagate(reached, first, last);
+                reachedBits[source] |= 1UL << bit;
+            Propagate(reachedBits, first, last);
 
             // A query has a path if its group's bit has arrived at its target.
-            foreach (var (bit, each) in pass.Index())
+            foreach (var (bit, each) in batch.Index())
             foreach (var i in each.Questions)
-                answers[i] = (reached[ComponentOf(queries[i].Target)] & (1UL << bit)) != 0;
-            Array.Clear(reached, first, last - first + 1);
+                answers[i] = (reachedBits[ComponentOf(queries[i].Target)] & (1UL << bit)) != 0;
+            Array.Clear(reachedBits, first, last - first + 1);
         }
 
         return answers;
@@ -125,14 +125,14 @@ internal sealed class DirectedGraph
     }
 
     /// <summary>Copies the bits of each component in the range to its successors in the range.</summary>
-    private void Propagate(ulong[] reached, int first, int last)
+    private void Propagate(ulong[] reachedBits, int first, int last)
     {
         for (var component = first; component <= last; component++)
         {
-            if (reached[component] == 0 || _successorsOfComponent[component] is not { } successors) continue;
+            if (reachedBits[component] == 0 || _successorsOfComponent[component] is not { } successors) continue;
             foreach (var next in successors)
                 if (next <= last)
-                    reached[next] |= reached[component];
+                    reachedBits[next] |= reachedBits[component];
         }
     }
 }

@@ -12,7 +12,7 @@ internal sealed class OrderGraph
     private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
 
     private readonly List<(int From, int To)> _edges = [];
-    private readonly List<(OrderLink Link, int From, int To)> _edgesOfOrders = [];
+    private readonly List<(OrderLink Link, int From, int To)> _constraintEdges = [];
     private readonly Dictionary<(int Resource, string Action, bool IsEnd), int> _vertices = [];
     private readonly DirectedGraph _graph;
     private int _vertexCount;
@@ -31,7 +31,7 @@ internal sealed class OrderGraph
 
     /// <summary>For each set of actions that wait for each other: the links of orders that take part in it.</summary>
     public IEnumerable<IReadOnlyList<OrderLink>> Cycles =>
-        from edge in _edgesOfOrders
+        from edge in _constraintEdges
         where _graph.ComponentOf(edge.From) == _graph.ComponentOf(edge.To)
         group edge.Link by _graph.ComponentOf(edge.From) into cycle
         select (IReadOnlyList<OrderLink>)[.. cycle];
@@ -105,12 +105,12 @@ internal sealed class OrderGraph
         if (firsts is [var onlyFirst] && thens is [var onlyThen]
             && (onlyFirst.IsWithin(onlyThen) || onlyThen.IsWithin(onlyFirst))) return;
         // A vertex between the two sides keeps the number of edges linear.
-        var between = _vertexCount++;
-        foreach (var first in firsts) _edges.Add((EndVertex(first, link.FirstAction), between));
+        var junction = _vertexCount++;
+        foreach (var first in firsts) _edges.Add((EndVertex(first, link.FirstAction), junction));
         foreach (var then in thens)
         {
-            _edges.Add((between, BeginVertex(then, link.ThenAction)));
-            _edgesOfOrders.Add((link, between, BeginVertex(then, link.ThenAction)));
+            _edges.Add((junction, BeginVertex(then, link.ThenAction)));
+            _constraintEdges.Add((link, junction, BeginVertex(then, link.ThenAction)));
         }
     }
 

@@ -97,9 +97,9 @@ internal sealed partial class PcsConfig
         if (_draft.Section("nodes").Elements().Any(node => node.HasElements)) return;
         var attributeUsers = _draft.Section("constraints").Descendants().Where(UsesCustomAttribute)
             .Concat(_draft.Section("resources").Descendants("utilization"));
-        if (attributeUsers.FirstOrDefault() is { } each)
+        if (attributeUsers.FirstOrDefault() is { } firstUser)
             _draft.AddRemark(
-                CibWord.SourceOf(each), Setup,
+                CibWord.SourceOf(firstUser), Setup,
                 "'pcs config' prints no attributes or capacities of nodes; if they have permanent ones, append the "
                 + "output of 'pcs node attribute' and 'pcs node utilization'");
     }

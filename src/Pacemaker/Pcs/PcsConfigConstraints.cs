@@ -97,7 +97,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
         // An order reads "A then B", and a colocation "A with B".
         if (words.TakeKeyword(kind == "rsc_order" ? "then" : "with") is null) return null;
         ParseSide(kind == "rsc_order" ? "then" : "with-rsc");
-        ParseUnlabelledStrength(words, constraint);
+        ParseUnlabelledKindOrScore(words, constraint);
         return constraint;
 
         // Parses one side of the constraint, "[ACTION or ROLE] [resource] ID". The id goes into the attribute with the
@@ -131,7 +131,7 @@ internal sealed class PcsConfigConstraints(PcsDraft draft, string kind)
     }
 
     /// <summary>Early releases of pcs 0.9 print <c>(Mandatory)</c> and <c>(INFINITY)</c> without a label.</summary>
-    private void ParseUnlabelledStrength(CibStatement words, XElement constraint)
+    private void ParseUnlabelledKindOrScore(CibStatement words, XElement constraint)
     {
         if (kind == "rsc_order" && words.TakeKeyword("Mandatory", "Optional", "Serialize") is { } orderKind)
             constraint.SetAttributeValue("kind", orderKind.Text);

@@ -11,7 +11,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
 {
     private const string Infinity = "INFINITY";
 
-    private static readonly string[] Kinds = ["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"];
+    private static readonly string[] ConstraintElementNames = ["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"];
 
     /// <summary>Parses the words after <c>pcs constraint</c>, and changes the draft accordingly.</summary>
     /// <returns>False if the command is unknown.</returns>
@@ -34,7 +34,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     private void RemoveConstraintsById()
     {
         var ids = words.TakeAll(_ => true);
-        ids.Select(id => draft.Get(id, Kinds)).Distinct().Remove();
+        ids.Select(id => draft.Get(id, ConstraintElementNames)).Distinct().Remove();
     }
 
     /// <summary>Adds an order, a colocation or a ticket constraint.</summary>
@@ -122,14 +122,14 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         return location;
     }
 
-    private XElement ParseOrder(CibWord place)
+    private XElement ParseOrder(CibWord sourceWord)
     {
         var firstAction = words.TakeAction();
         var first = ReadName();
         words.Require("then");
         var thenAction = words.TakeAction();
         var then = ReadName();
-        return words.ParseOptions(place.Element(
+        return words.ParseOptions(sourceWord.Element(
             "rsc_order", ("first-action", firstAction), ("first", first), ("then-action", thenAction), ("then", then)));
     }
 
@@ -137,7 +137,7 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
     /// Parses a colocation. In pcs 0.9 the word 'with' is optional. If only one side has a role, the other side's role
     /// is Started.
     /// </summary>
-    private XElement ParseColocation(CibWord place)
+    private XElement ParseColocation(CibWord sourceWord)
     {
         var role = words.TakeRole();
         var name = ReadName();
@@ -145,18 +145,18 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
         var otherRole = words.TakeRole();
         var other = ReadName();
         var defaultRole = (role ?? otherRole) is null ? null : "Started";
-        return words.ParseOptions(place.Element(
+        return words.ParseOptions(sourceWord.Element(
             "rsc_colocation", ("rsc", name), ("rsc-role", role ?? defaultRole), ("with-rsc", other),
             ("with-rsc-role", otherRole ?? defaultRole), ("score", TakeScore())));
     }
 
-    private XElement ParseTicket(CibWord place)
+    private XElement ParseTicket(CibWord sourceWord)
     {
         var ticket = ReadName();
         var role = words.TakeRole();
         var resource = ReadName();
         return words.ParseOptions(
-            place.Element("rsc_ticket", ("ticket", ticket), ("rsc-role", role), ("rsc", resource)));
+            sourceWord.Element("rsc_ticket", ("ticket", ticket), ("rsc-role", role), ("rsc", resource)));
     }
 
     /// <summary>Removes the colocations between two resources, in both directions.</summary>

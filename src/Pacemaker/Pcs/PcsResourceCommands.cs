@@ -39,10 +39,10 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
         else if (words.TakePhrase("op add"))
             TakeResource("primitive").GetOrAddChild("operations").Add(TakeOperations());
         else if (words.TakePhrase("op remove|delete")) RemoveOperation(TakeResource("primitive"));
-        else if (words.TakePhrase("enable")) SetMeta("target-role=");
-        else if (words.TakePhrase("disable")) SetMeta("target-role=Stopped");
-        else if (words.TakePhrase("manage")) SetMeta("is-managed=");
-        else if (words.TakePhrase("unmanage")) SetMeta("is-managed=false");
+        else if (words.TakePhrase("enable")) SetOrRemoveMetaAttribute("target-role=");
+        else if (words.TakePhrase("disable")) SetOrRemoveMetaAttribute("target-role=Stopped");
+        else if (words.TakePhrase("manage")) SetOrRemoveMetaAttribute("is-managed=");
+        else if (words.TakePhrase("unmanage")) SetOrRemoveMetaAttribute("is-managed=false");
         else if (words.TakePhrase("delete|remove")) TakeResources(ResourceKinds).ForEach(Delete);
         else if (words.TakePhrase("group add")) AddToGroup(words.TakeName("a group"), TakeResources("primitive"));
         else if (words.TakePhrase("group remove|delete") || words.TakePhrase("ungroup")) Ungroup();
@@ -57,7 +57,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
             var second = TakeId();
             // The syntax is 'master [ID] RESOURCE', but 'clone RESOURCE [ID]'.
             var (inner, id) = kind.Is("master") && second is not null ? (second, first) : (first, second);
-            Clone(draft.Get(inner, "primitive", "group"), TakeClone(kind, id));
+            CloneExistingResource(draft.Get(inner, "primitive", "group"), TakeClone(kind, id));
         }
         else return false;
 
@@ -135,7 +135,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     private void Update(XElement resource)
     {
         resource.SetPairsIn(resource.Name == "primitive" ? "instance_attributes" : MetaAttributes, words.TakePairs());
-        var previous = resource.Elements("operations").Elements().ToList();
+        var existingOperations = resource.Elements("operations").Elements().ToList();
         while (words.TakeKeyword("op", "meta") is { } keyword)
             if (keyword.Is("meta")) resource.SetPairsIn(MetaAttributes, words.TakePairs());
             else
@@ -143,7 +143,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
                 {
                     // The operation replaces the first existing one with the same name and role. One that has been
                     // replaced already has no parent.
-                    previous.Where(each => each.Parent is not null)
+                    existingOperations.Where(each => each.Parent is not null)
                         .Where(each => HasValue(each, "name", operation.AttributeText("name"))
                             && HasValue(each, "role", operation.AttributeText("role")))
                         .Take(1).Remove();
@@ -192,7 +192,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     /// from the clone or bundle around the resource and from the resource inside a clone or bundle. <c>is-managed</c>
     /// is removed from all ancestors and descendants.
     /// </summary>
-    private void SetMeta(string setting)
+    private void SetOrRemoveMetaAttribute(string setting)
     {
         var pair = words.Keyword.WithText(setting);
         foreach (var resource in TakeResources(ResourceKinds))
@@ -297,7 +297,7 @@ internal sealed class PcsResourceCommands(CibStatement words, PcsFlags flags, Pc
     }
 
     /// <summary>Clones an existing resource. As in pcs, its constraints move to the clone.</summary>
-    private void Clone(XElement inner, XElement clone)
+    private void CloneExistingResource(XElement inner, XElement clone)
     {
         WrapInClone(inner, clone);
         foreach (var reference in draft.Section("constraints").Elements()

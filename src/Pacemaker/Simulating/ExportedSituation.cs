@@ -35,14 +35,14 @@ internal static class ExportedSituation
     /// <summary>Rebuilds the coordinator's situation from the cluster options of the CIB.</summary>
     public static Situation Read(ClusterConfiguration configuration, SchedulerInput input)
     {
-        var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
+        var optionValues = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) optionValues.TryAdd(name, value);
         var situation = ClusterDescription.CreateIdleSituation(configuration, NodeSet.Empty);
 
         // The cluster's option has one number for each of the Fields, in their order.
         foreach (var (each, number) in Fields.Zip(FindNumbers(ClusterProperty) ?? []))
             situation = each.With(situation, number);
-        var scores = ReadInstances(configuration, situation, FindNumbers);
+        var scores = FillTableAndReadScores(configuration, situation, FindNumbers);
 
         // The export is assembled from two requests to the node, so a group created between them has no option. It gets
         // defaults, in the order of the field constants: no preferred node, no bans, no last target and no lock.
@@ -75,27 +75,27 @@ internal static class ExportedSituation
             PromotionScores = scores, Tickets = [.. input.Tickets.Where(each => each.Granted)], Date = input.Now,
         };
 
-        long[]? FindNumbers(string name) => values.TryGetValue(name, out var text)
+        long[]? FindNumbers(string name) => optionValues.TryGetValue(name, out var text)
             ? [.. text.Split(' ').Select(each => long.Parse(each, CultureInfo.InvariantCulture))]
             : null;
 
         IReadOnlyList<(string Name, string Value)> ValuesWithPrefix(string prefix) =>
         [
-            .. from each in values
+            .. from each in optionValues
                where each.Key.StartsWith(prefix, StringComparison.Ordinal)
                select (each.Key[prefix.Length..], each.Value),
         ];
     }
 
     /// <summary>Fills the situation's table, and returns the promotion scores by resource and node.</summary>
-    private static int?[,] ReadInstances(
-        ClusterConfiguration configuration, Situation situation, Func<string, long[]?> findNumbers)
+    private static int?[,] FillTableAndReadScores(
+        ClusterConfiguration configuration, Situation situation, Func<string, long[]?> findOptionNumbers)
     {
         var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
         foreach (var node in situation.Members)
         foreach (var (i, resource) in configuration.Resources.Index())
         {
-            if (findNumbers(GetPropertyName(resource, node))
+            if (findOptionNumbers(GetPropertyName(resource, node))
                 is not [var state, var count, var ban, var demands, var score, ..])
                 continue;
             situation.Table.Set(
@@ -109,14 +109,14 @@ internal static class ExportedSituation
     }
 
     private static DetachedNodes ReadDetached(
-        ClusterConfiguration cluster, NodeSet nodes, Func<string, long[]?> findNumbers)
+        ClusterConfiguration cluster, NodeSet nodes, Func<string, long[]?> findOptionNumbers)
     {
         return new(nodes, nodes.Select(
             node => new DetachRecord(new(node, Incarnation: 0, IsDetached: true), [.. InstancesOn(node)])));
 
         IEnumerable<InstanceState> InstancesOn(NodeId node) =>
             from resource in cluster.Resources
-            from state in findNumbers(GetPropertyName(resource, node))?.Take(1) ?? []
+            from state in findOptionNumbers(GetPropertyName(resource, node))?.Take(1) ?? []
             select new InstanceState(resource.Id, (ResourceState)state);
     }
 

@@ -26,13 +26,13 @@ internal static class ForecastSimulation
     public static void InjectResult(
         this Forecast forecast, int resource, NodeId node, AgentAction action, bool isProbe, int exitCode)
     {
-        var now = forecast.Current;
-        if (!now.Members.Contains(node)) return;
+        var current = forecast.Current;
+        if (!current.Members.Contains(node)) return;
         var reply = new AgentReply(Id: 0, AgentOutcome.Exited, exitCode, Reason: "");
-        var status = now.Table[node, resource];
+        var status = current.Table[node, resource];
         // StatusAfter recognizes a probe by the fact that the resource is not known to run.
         if (isProbe) status = status with { State = ResourceState.Unknown };
-        now.Table.Set(node, resource, StatusAfter(now.Configuration, resource, status, action, reply));
+        current.Table.Set(node, resource, StatusAfter(current.Configuration, resource, status, action, reply));
     }
 
     /// <summary>
@@ -44,26 +44,26 @@ internal static class ForecastSimulation
     /// where the resource must not be started again: on this node, or on any.
     /// </remarks>
     internal static ResourceStatus StatusAfter(
-        ClusterConfiguration configuration, int index, ResourceStatus status, AgentAction action, AgentReply reply)
+        ClusterConfiguration configuration, int resourceIndex, ResourceStatus status, AgentAction action, AgentReply reply)
     {
-        var resource = configuration.Resources[index];
+        var resource = configuration.Resources[resourceIndex];
         var ban = AgentVerdict.BanFor(reply);
         var isFoundRunning = action == AgentAction.Monitor && AgentVerdict.IsRunning(reply);
         var isPromoted = resource.IsPromotable && action == AgentAction.Monitor
             && (AgentVerdict.IsPromoted(reply) || AgentVerdict.Exited(reply, AgentVerdict.FailedPromoted));
-        var role = isPromoted ? ResourceState.Promoted : ResourceState.Started;
+        var foundState = isPromoted ? ResourceState.Promoted : ResourceState.Started;
         if (isFoundRunning)
         {
             // The role is wrong only if the resource was known to run in the other role, and may not switch by itself.
             var isRoleAcceptable =
-                !status.State.IsRunning() || status.State == role || MonitorResultHandler.AcceptsAnyRole(resource);
-            if (isRoleAcceptable) return status with { State = role };
+                !status.State.IsRunning() || status.State == foundState || MonitorResultHandler.AcceptsAnyRole(resource);
+            if (isRoleAcceptable) return status with { State = foundState };
         }
         else if (AgentVerdict.Exited(reply, AgentVerdict.Success))
             return PlanSimulator.GetStatusAfterSuccess(status, action);
 
         var reason =
-            isFoundRunning ? MonitorResultHandler.DescribeWrongRole(role) : AgentVerdict.Describe(action, reply);
+            isFoundRunning ? MonitorResultHandler.DescribeWrongRole(foundState) : AgentVerdict.Describe(action, reply);
         status = status with { Reason = reason };
         // A monitor of a resource that is not known to run is a probe, and does not raise the fail count.
         if (action == AgentAction.Monitor && !status.State.IsRunning())

@@ -27,7 +27,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private readonly List<ListedStep> _steps = [];
 
     // For each set of related resources, under its lowest resource index: the steps that its next steps must wait for.
-    private readonly int[][] _lastSteps = [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
+    private readonly int[][] _lastStepsByRelatedSet = [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
 
     // The scores of the first placement. Null until the forecast has placed the resources.
     private IReadOnlyList<PlacementScore>? _scores;
@@ -42,7 +42,7 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     {
         var fences = nodes.Select(node => Add("off", resource: null, node, reason(node), after: []));
         // All further steps wait for the fencing.
-        for (var i = 0; i < _lastSteps.Length; i++) _lastSteps[i] = [.. _lastSteps[i], .. fences];
+        for (var i = 0; i < _lastStepsByRelatedSet.Length; i++) _lastStepsByRelatedSet[i] = [.. _lastStepsByRelatedSet[i], .. fences];
     }
 
     public void OnShutDown(NodeSet nodes)
@@ -114,14 +114,14 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             // that has newly got the resource, or else ends up stopped.
             var arrivals = new Queue<PlacedResource>(
                 after.Where(each => each.Nodes.Count > 0 && !before.Exists(other => ShareNode(each, other))));
-            foreach (var old in before)
+            foreach (var placementBefore in before)
             {
-                var next = after.Find(each => ShareNode(each, old));
-                next ??= arrivals.Count > 0 ? arrivals.Dequeue() : old with { Role = Role.Stopped, Nodes = [] };
-                var hasFailed = old.Nodes.Intersect(failed).Any();
-                var nodes = old.Nodes.Concat(next.Nodes);
+                var placementAfter = after.Find(each => ShareNode(each, placementBefore));
+                placementAfter ??= arrivals.Count > 0 ? arrivals.Dequeue() : placementBefore with { Role = Role.Stopped, Nodes = [] };
+                var hasFailed = placementBefore.Nodes.Intersect(failed).Any();
+                var nodes = placementBefore.Nodes.Concat(placementAfter.Nodes);
                 yield return new InstanceChange(
-                    old, next, hasFailed, [.. steps[resource.Id].Where(step => nodes.Contains(step.Node))]);
+                    placementBefore, placementAfter, hasFailed, [.. steps[resource.Id].Where(step => nodes.Contains(step.Node))]);
             }
         }
 
@@ -133,21 +133,21 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     {
         // The resources of a lost node may still be running until the node is fenced.
         var unfenced = _configuration.Properties.FencingEnabled ? initial.Members - situation.KnownOff : NodeSet.Empty;
-        var before = initial.Table.RunningOn(resource.Index);
+        var initialNodes = initial.Table.RunningOn(resource.Index);
         var activeMembers = situation.Members - situation.Table.In(resource.Index, ResourceState.Stopped);
-        var activeLostNodes = before & (unfenced - situation.Members);
+        var activeLostNodes = initialNodes & (unfenced - situation.Members);
         var active = activeMembers | activeLostNodes;
         if (resource.CloneOptions is not { } clone) return [CreatePlacement(resource.Id, cloneId: null, active)];
 
         // Number the instances of the clone by their index in a list of slots, each of which holds one node or none.
         // An instance that ran before keeps its slot, which is empty if it has stopped. The list is then padded to the
         // clone's size, and each newly active node gets the first empty slot.
-        var nodesByInstance = before.Select(node => NodeSet.Of(node) & active).ToList();
+        var nodesByInstance = initialNodes.Select(node => NodeSet.Of(node) & active).ToList();
         while (nodesByInstance.Count < Math.Max(clone.Max, active.Count)) nodesByInstance.Add(NodeSet.Empty);
-        foreach (var node in active - before)
+        foreach (var node in active - initialNodes)
             nodesByInstance[nodesByInstance.IndexOf(NodeSet.Empty)] = NodeSet.Of(node);
-        var id = SchedulerModel.GetOrCreate(_configuration).GroupOf(resource.Index).Id + SchedulerModel.CloneSuffix;
-        return nodesByInstance.Select((nodes, number) => CreatePlacement($"{resource.Id}:{number}", id, nodes));
+        var cloneResourceId = SchedulerModel.GetOrCreate(_configuration).GroupOf(resource.Index).Id + SchedulerModel.CloneSuffix;
+        return nodesByInstance.Select((nodes, number) => CreatePlacement($"{resource.Id}:{number}", cloneResourceId, nodes));
 
         PlacedResource CreatePlacement(string name, string? cloneId, NodeSet nodes)
         {
@@ -172,8 +172,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private void AddParallel(IEnumerable<PlannedAction> actions, Func<PlannedAction, string> reason)
     {
         foreach (var related in actions.GroupBy(action => _relatedSetOf[action.Resource]))
-            _lastSteps[related.Key] =
-                [.. related.Select(action => Add(action, reason(action), after: _lastSteps[related.Key]))];
+            _lastStepsByRelatedSet[related.Key] =
+                [.. related.Select(action => Add(action, reason(action), after: _lastStepsByRelatedSet[related.Key]))];
     }
 
     /// <summary>Records an action, and the monitor that follows a start. Returns the action's step index.</summary>

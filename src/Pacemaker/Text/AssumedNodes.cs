@@ -35,7 +35,7 @@ internal static class AssumedNodes
     /// <returns>Remarks if the nodes were guessed, and otherwise none.</returns>
     public static ImportRemark[] AddTo(XElement configuration, CorosyncFile? corosync)
     {
-        var start = CibWord.SourceOf(configuration);
+        var textStart = CibWord.SourceOf(configuration);
         // This sequence is lazy, so it includes the nodes that are added below.
         var nodes = configuration.GetOrAddChild("nodes").Elements();
         var corosyncNames =
@@ -44,14 +44,14 @@ internal static class AssumedNodes
         IEnumerable<string> names =
             corosyncNames is [_, ..] ? corosyncNames : configuration.Descendants().SelectMany(GetHostNames);
         foreach (var name in names.Except([.. RemotesIn(configuration), ""]).ToList())
-            GetOrAddNode(configuration, start.WithText(name));
+            GetOrAddNode(configuration, textStart.WithText(name));
         if (corosyncNames is [_, ..]) return [];
 
         // The nodes are a guess. Invent more of them if a clone-max asks for more instances than there are nodes.
         var cloneLimits = configuration.Descendants("nvpair").Where(ImpliesNodeCount).ToList();
-        var minNodeCount = cloneLimits.Select(CountOf).Append(2).Max();
+        var minNodeCount = cloneLimits.Select(ParseValueAsCount).Append(2).Max();
         for (var number = 1; nodes.Count() < minNodeCount; number++)
-            GetOrAddNode(configuration, start.WithText($"node{number}"));
+            GetOrAddNode(configuration, textStart.WithText($"node{number}"));
         var message =
             $"the text lists no nodes, so {string.Join(", ", nodes.Select(each => each.AttributeText("uname")))} are "
                 + "assumed; give corosync.conf too";
@@ -60,9 +60,9 @@ internal static class AssumedNodes
         // because the real cluster may have more nodes.
         return
         [
-            new ImportRemark(File: "", start.Line, message) { Impact = ImportImpact.Quorum, IsAssumption = true },
+            new ImportRemark(File: "", textStart.Line, message) { Impact = ImportImpact.Quorum, IsAssumption = true },
             .. from limit in cloneLimits
-               where CountOf(limit) == nodes.Count()
+               where ParseValueAsCount(limit) == nodes.Count()
                select new ImportRemark(File: "", CibWord.SourceOf(limit).Line, CloneMaxOmittedMessage)
                {
                    Impact = ImportImpact.Placement, IsAssumption = true,
@@ -97,12 +97,12 @@ internal static class AssumedNodes
     private static bool ImpliesNodeCount(XElement pair) =>
         pair.AttributeText("name") == "clone-max"
         && !BelongsToUniqueClone(pair)
-        && CountOf(pair) is > 0 and <= MaxAssumedNodes;
+        && ParseValueAsCount(pair) is > 0 and <= MaxAssumedNodes;
 
     /// <summary>Whether the pair's set also says <c>globally-unique</c>, so that instances may share a node.</summary>
     private static bool BelongsToUniqueClone(XElement pair) => pair.Parent is { } set && set.Elements().Any(IsUnique);
 
-    private static int CountOf(XElement pair) => CibValue.ParseCount(pair.AttributeText("value")) ?? 0;
+    private static int ParseValueAsCount(XElement pair) => CibValue.ParseCount(pair.AttributeText("value")) ?? 0;
 
     private static bool IsUnique(XElement pair) =>
         pair.AttributeText("name") == "globally-unique" && pair.AttributeText("value") != "false";

@@ -28,7 +28,7 @@ internal static partial class ShellLexer
     public static List<ShellCommand> Read(string text)
     {
         var commands = new List<ShellCommand>();
-        var current = new ShellCommand(Words: [], PrecedingOperator: "");
+        var currentCommand = new ShellCommand(Words: [], PrecedingOperator: "");
         var line = 1;
         var lineStart = 0;
         var redirection = ""; // The operator whose target is the next word, if any.
@@ -38,50 +38,50 @@ internal static partial class ShellLexer
         for (var offset = 0; offset < text.Length;)
         {
             var match = TokenPattern().Match(text, offset);
-            var word = new CibWord(match.Value, line, offset - lineStart + 1, int.MaxValue);
-            if (!match.Success) throw word.Fault("this quote is not closed, or the text ends with a backslash");
-            var end = offset + match.Length;
+            var token = new CibWord(match.Value, line, offset - lineStart + 1, int.MaxValue);
+            if (!match.Success) throw token.Fault("this quote is not closed, or the text ends with a backslash");
+            var tokenEnd = offset + match.Length;
             if (match.Groups["redirection"].Success) redirection = match.Value;
             else if (match.Groups["word"].Success)
             {
-                if (redirection == "") current.Words.Add(word);
+                if (redirection == "") currentCommand.Words.Add(token);
                 else if (redirection is "<<" or "<<-")
                 {
-                    var isDocumentQuoted = word.Text[0] is '"' or '\'' or '\\';
-                    pendingDocument = new PendingDocument(CreateDocumentEndPattern(word), isDocumentQuoted, current);
+                    var isDocumentQuoted = token.Text[0] is '"' or '\'' or '\\';
+                    pendingDocument = new PendingDocument(CreateDocumentEndPattern(token), isDocumentQuoted, currentCommand);
                 }
 
                 redirection = "";
             }
             else if (match.Groups["end"].Success)
             {
-                if (current.Words.Count > 0) commands.Add(current);
-                depth = GetDepthAfter(word.Text, depth);
+                if (currentCommand.Words.Count > 0) commands.Add(currentCommand);
+                depth = GetDepthAfter(token.Text, depth);
 
                 // An arithmetic command, (( ... )), lasts until the depth falls below that of its first parenthesis.
-                var opensArithmetic = word.Text == "(" && text.AsSpan(offset) is ['(', '(', ..];
+                var opensArithmetic = token.Text == "(" && text.AsSpan(offset) is ['(', '(', ..];
                 var isOutsideArithmetic = depth < arithmeticDepth;
                 if (isOutsideArithmetic) arithmeticDepth = opensArithmetic ? depth : NotInArithmetic;
                 // A line break right after an operator such as && must not replace it as the preceding operator.
-                if (current.Words.Count > 0 || word.Text != "\n")
-                    current = new ShellCommand(
-                        Words: [], word.Text, IsInParentheses: depth > 0, IsArithmetic: depth >= arithmeticDepth);
-                if (word.Text == "\n" && pendingDocument is not null)
+                if (currentCommand.Words.Count > 0 || token.Text != "\n")
+                    currentCommand = new ShellCommand(
+                        Words: [], token.Text, IsInParentheses: depth > 0, IsArithmetic: depth >= arithmeticDepth);
+                if (token.Text == "\n" && pendingDocument is not null)
                 {
-                    var terminator = pendingDocument.EndPattern.Match(text, end);
-                    var body = CreateDocumentWord(word, text[offset..terminator.Index], pendingDocument.IsQuoted);
+                    var terminator = pendingDocument.EndPattern.Match(text, tokenEnd);
+                    var body = CreateDocumentWord(token, text[offset..terminator.Index], pendingDocument.IsQuoted);
                     AttachDocument(body, pendingDocument.Command, commands);
-                    end = terminator.Index + terminator.Length;
+                    tokenEnd = terminator.Index + terminator.Length;
                     pendingDocument = null;
                 }
 
                 redirection = "";
             }
 
-            AdvanceTo(end, text, ref offset, ref line, ref lineStart);
+            AdvanceTo(tokenEnd, text, ref offset, ref line, ref lineStart);
         }
 
-        return current.Words.Count > 0 ? [.. commands, current] : commands;
+        return currentCommand.Words.Count > 0 ? [.. commands, currentCommand] : commands;
     }
 
     /// <summary>Moves the offset to <paramref name="end"/>, and counts the lines that it passes.</summary>

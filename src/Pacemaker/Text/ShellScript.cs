@@ -55,14 +55,14 @@ internal sealed partial class ShellScript(
     private int _openBlocks;
 
     // Whether the previous command called a tool.
-    private bool _followsTool;
+    private bool _wasPreviousCommandTool;
 
     // The here-document that the previous command, a plain 'cat', pipes into the next one.
     private CibWord? _pipedDocument;
 
     // Whether the previous command changed the configuration. A change is assumed to succeed, so a command after && is
     // then certain. After any other command, such as a query, it is not, because that command may fail.
-    private bool _followsChange;
+    private bool _didPreviousCommandChangeConfig;
 
     /// <summary>Whether it has skipped a program that may change the CIB.</summary>
     public bool HasSkippedCommands { get; private set; }
@@ -94,7 +94,7 @@ internal sealed partial class ShellScript(
         // Whether the previous line was a command that ended with a backslash.
         var isContinued = false;
         // One remark covers a whole run of skipped lines, unless a later line looks like a tool's command.
-        var isReported = false;
+        var isSkippedRunReported = false;
         for (var i = 0; i < lines.Length; i++)
         {
             var line = lines[i];
@@ -104,18 +104,18 @@ internal sealed partial class ShellScript(
             isContinued = lines[i] is [.., '\\'];
             if (isCommand)
             {
-                isReported = false;
+                isSkippedRunReported = false;
                 i = StripDocumentPrompts(lines, i);
                 continue;
             }
 
             if (line == "" || IsCodeFence(line)) continue;
             var mayAffectCib = ToolCallPattern().IsMatch(line) || mayConfigure(line);
-            if (isReported && !mayAffectCib) continue;
+            if (isSkippedRunReported && !mayAffectCib) continue;
             addRemark(
                 new CibWord(Text: "", i + 1, Column: 1, UnquotedLength: 0), mayAffectCib ? Placement : Cosmetic,
                 "the text from here to the next command is left out: it has no prompt");
-            isReported = true;
+            isSkippedRunReported = true;
         }
 
         return string.Join('\n', lines);
@@ -154,7 +154,7 @@ internal sealed partial class ShellScript(
             if (_commandCount > MaxCommands)
                 throw command.Words[0].Fault($"a script may have {MaxCommands} commands, with its loops unrolled");
             var dependsOnPrevious =
-                command.PrecedingOperator == "||" || (command.PrecedingOperator == "&&" && !_followsChange);
+                command.PrecedingOperator == "||" || (command.PrecedingOperator == "&&" && !_didPreviousCommandChangeConfig);
             var isCertain = _openBlocks == 0 && !dependsOnPrevious;
             // Parentheses, a pipeline and a background job all run in a subshell, whose assignments do not outlive it.
             var isInSubshell = command.IsInParentheses || command.PrecedingOperator == "|"
@@ -211,16 +211,16 @@ internal sealed partial class ShellScript(
     /// <returns>The index of the last command that was read.</returns>
     private int UnrollLoop(List<CibWord> head, List<ShellCommand> commands, int index, int loopDepth)
     {
-        var unknown = new List<CibWord>();
+        var unknownExpansions = new List<CibWord>();
         if (head is not [_, var name, { Text: "in" }, .. var list]) return index;
-        var values = list.SelectMany(word => _variables.Expand(word, unknown)).SelectMany(ExpandRange).ToList();
+        var values = list.SelectMany(word => _variables.Expand(word, unknownExpansions)).SelectMany(ExpandRange).ToList();
         // The loop variable stays unknown unless the loop is unrolled below.
         _variables.Set(name.Text, null);
         // Expand reports all braces as unknown, including the ranges that ExpandRange has just resolved. So ignore
         // those reports, and instead look for braces and file name wildcards that are still in the values.
-        unknown.RemoveAll(each => each.Text[0] == '{');
+        unknownExpansions.RemoveAll(each => each.Text[0] == '{');
         var hasPattern = values.Exists(each => each.AsSpan().ContainsAny("*?{"));
-        if (unknown.Count > 0 || loopDepth == MaxLoopDepth || hasPattern) return index;
+        if (unknownExpansions.Count > 0 || loopDepth == MaxLoopDepth || hasPattern) return index;
 
         // Find the matching 'done'.
         var end = index;
@@ -257,56 +257,56 @@ internal sealed partial class ShellScript(
     /// <summary>Reads one simple command, which either assigns variables or calls a program.</summary>
     private void Read(List<CibWord> rawWords, bool isCertain, bool isInSubshell)
     {
-        List<CibWord>? assigned = null;
+        List<CibWord>? assignments = null;
         if (rawWords[0].Is("export", "local", "readonly", "declare"))
-            assigned = rawWords.FindAll(ShellVariables.IsAssignment);
+            assignments = rawWords.FindAll(ShellVariables.IsAssignment);
         else if (rawWords.TrueForAll(ShellVariables.IsAssignment))
         {
-            assigned = rawWords;
-            if (_followsTool) _assignedAfterTool.AddRange(rawWords);
+            assignments = rawWords;
+            if (_wasPreviousCommandTool) _assignedAfterTool.AddRange(rawWords);
         }
 
-        _followsTool = false;
-        _followsChange = false;
-        if (assigned is null)
+        _wasPreviousCommandTool = false;
+        _didPreviousCommandChangeConfig = false;
+        if (assignments is null)
         {
             ReadProgramCall(rawWords, isCertain);
             return;
         }
 
-        assigned.ForEach(word => _variables.Assign(word, isCertain && !isInSubshell));
-        if (!isCertain) _conditionallyAssigned.UnionWith(assigned.Select(word => word.Name.TrimEnd('+')));
+        assignments.ForEach(word => _variables.Assign(word, isCertain && !isInSubshell));
+        if (!isCertain) _conditionallyAssigned.UnionWith(assignments.Select(word => word.Name.TrimEnd('+')));
         // With the flags -i, -l, -u and -n of 'declare', later assignments compute a number, change the case, or go to
         // another variable. None of that is tracked.
         if (rawWords.Exists(word => word.Text is ['-', ..] && word.Text.Any("ilun".Contains)))
-            assigned.ForEach(word => _variables.MarkAlwaysUnknown(word.Name));
+            assignments.ForEach(word => _variables.MarkAlwaysUnknown(word.Name));
     }
 
     /// <summary>Expands a program's command line, and applies it if the program is a tool.</summary>
     private void ReadProgramCall(List<CibWord> rawWords, bool isCertain)
     {
-        var unknown = new List<CibWord>();
+        var unknownExpansions = new List<CibWord>();
         var document = rawWords.Find(ShellLexer.IsHereDocument) ?? _pipedDocument;
         _pipedDocument = null;
         var words = rawWords.SkipWhile(ShellVariables.IsAssignment)
             .Where(word => word != document)
-            .SelectMany(word => _variables.Expand(word, unknown))
+            .SelectMany(word => _variables.Expand(word, unknownExpansions))
             .ToList();
         words = StripSudo(words);
         if (words is not [var program, ..]) return;
-        _followsTool = IsTool(program);
-        if (!_followsTool)
+        _wasPreviousCommandTool = IsTool(program);
+        if (!_wasPreviousCommandTool)
         {
             SkipProgram(rawWords, program);
             return;
         }
 
-        var expandedDocument = document is null ? null : _variables.ExpandDocument(document, unknown);
-        _followsChange = apply(words, expandedDocument);
-        if (!_followsChange) return;
+        var expandedDocument = document is null ? null : _variables.ExpandDocument(document, unknownExpansions);
+        _didPreviousCommandChangeConfig = apply(words, expandedDocument);
+        if (!_didPreviousCommandChangeConfig) return;
         if (!isCertain)
             addRemark(program, Placement, "this command is read as if it ran once; the script may not do so");
-        foreach (var each in unknown)
+        foreach (var each in unknownExpansions)
         {
             if (!_reportedUnknowns.Add(each.Text)) continue;
             var isSubstitution = each.Text is ['`', ..] or [_, '(', ..]; // `command` or $(command)

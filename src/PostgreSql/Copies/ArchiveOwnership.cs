@@ -49,7 +49,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// <summary>
     /// Starts the background check, or picks up its result. Call this on a primary whose record has archiving on hold.
     /// </summary>
-    public void Advance(Func<string, List<string[]>> query, DatabaseRecord record, Action wake)
+    public void StartOrPollCheck(Func<string, List<string[]>> query, DatabaseRecord record, Action wake)
     {
         var options = server.Context.Options;
         var row = query("""
@@ -72,8 +72,8 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         {
             Dispose();
             _cancellation = new CancellationTokenSource();
-            var work = new DataJobSteps(paths, server, _cancellation.Token);
-            _check = Background.Run(() => Check(options, record, work), wake);
+            var jobSteps = new DataJobSteps(paths, server, _cancellation.Token);
+            _check = Background.Run(() => Check(options, record, jobSteps), wake);
             _checkedSettings = settings;
             _sinceCheck.Restart();
         }
@@ -83,7 +83,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         Fault = IsOwnershipProven ? null : $"nothing is archived, because {_check.Exception?.InnerException?.Message}";
     }
 
-    /// <summary>Whether a check has finished and <see cref="Advance"/> has yet to pick up its result.</summary>
+    /// <summary>Whether a check has finished and <see cref="StartOrPollCheck"/> has yet to pick up its result.</summary>
     public bool HasPendingResult => _check is { IsCompleted: true } && !IsOwnershipProven && Fault is null;
 
     /// <summary>Cancels the check and forgets its result. The object can be used again afterwards.</summary>
@@ -99,16 +99,16 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     }
 
     /// <summary>Throws if the archive has files or a backup of another database.</summary>
-    private void Check(ServerOptions options, DatabaseRecord record, DataJobSteps work)
+    private void Check(ServerOptions options, DatabaseRecord record, DataJobSteps jobSteps)
     {
         var staged = new StagedData(paths, tablespaces: [], StagingPurpose);
         try
         {
-            var archive = new ArchiveReader(paths, options, paths.Data, staged.Wal, work.Cancellation);
+            var archive = new ArchiveReader(paths, options, paths.Data, staged.Wal, jobSteps.Cancellation);
             if (HasOwnSegment(archive, record)) return;
             var foreignItem = FindFile(archive);
             // record.Former is set once the database has been upgraded.
-            if (foreignItem is null && record.Former is null && HasForeignBackup(options, record.System, staged, work))
+            if (foreignItem is null && record.Former is null && HasForeignBackup(options, record.System, staged, jobSteps))
                 foreignItem = "a backup";
             if (foreignItem is null) return;
             // A backup of another major version cannot be restored.
@@ -140,9 +140,9 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var history =
             new WalFolder(paths.Wal).ReadHistoryUpTo(new WalPosition(record.Timeline, control.Checkpoint.Lsn));
         // NamesBefore leaves out the last timeline of a history. So append the current timeline's end once more.
-        var whole = new TimelineHistory([.. history.Ends, history.End]);
+        var extendedHistory = new TimelineHistory([.. history.Ends, history.End]);
         var segments =
-            ArchivedRange.NamesBefore(whole, control.SegmentSize).Where(WalFolder.IsSegment).Take(maxSegments);
+            ArchivedRange.NamesBefore(extendedHistory, control.SegmentSize).Where(WalFolder.IsSegment).Take(maxSegments);
         // The segments come newest first, so the index is a segment's age.
         return segments.Where((_, age) => age < recentSegments || int.IsPow2(age)).Any(IsOwnArchivedSegment);
 
@@ -177,7 +177,7 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// its first timeline has no history file, and its early WAL may have expired. A backup that grows far beyond this
     /// database's size is not fetched to its end.
     /// </summary>
-    private bool HasForeignBackup(ServerOptions options, ulong system, StagedData staged, DataJobSteps work)
+    private bool HasForeignBackup(ServerOptions options, ulong systemIdentifier, StagedData staged, DataJobSteps jobSteps)
     {
         if (options.BackupCommand == "") return false;
 
@@ -191,13 +191,13 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var isLarger = false;
         try
         {
-            new BaseBackups(paths, options, work).Fetch(new BaseBackup(DatabaseGoal.Latest), staged, ownBytes, bytes =>
+            new BaseBackups(paths, options, jobSteps).Fetch(new BaseBackup(DatabaseGoal.Latest), staged, ownBytes, bytes =>
             {
                 // Returning true aborts the fetch.
                 isLarger |= bytes > maxSizeFactor * ownBytes;
                 return isLarger;
             });
-            return ControlFile.Read(paths with { Data = staged.Data }).System != system;
+            return ControlFile.Read(paths with { Data = staged.Data }).System != systemIdentifier;
         }
         catch (IOException)
         {

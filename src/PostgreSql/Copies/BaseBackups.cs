@@ -17,7 +17,7 @@ internal sealed record BaseBackup(long Time, string Label = "", long Bytes = 0, 
 /// pgBackRest is used if the options name a stanza, which is its configuration for one database. A fetched backup is
 /// first "staged" in temporary folders. The "mark" is a file that records the job's progress in case it is killed.
 /// </remarks>
-internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions options, DataJobSteps work)
+internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions options, DataJobSteps jobSteps)
 {
     private const int MicrosecondsPerSecond = 1_000_000;
 
@@ -67,12 +67,12 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         finally
         {
             // The backup may have tablespaces that the primary lacks, and the next attempt must clear those too.
-            work.WriteMark(RebuildStage.Copying, staged.FindWrittenTablespaces());
+            jobSteps.WriteMark(RebuildStage.Copying, staged.FindWrittenTablespaces());
         }
 
         var mark =
-            work.WriteMark(RebuildStage.Repairing, tablespaces.Union(OwnedFiles.TablespacesOf(staged.Data).Values));
-        work.Install(staged, mark);
+            jobSteps.WriteMark(RebuildStage.Repairing, tablespaces.Union(OwnedFiles.TablespacesOf(staged.Data).Values));
+        jobSteps.Install(staged, mark);
     }
 
     /// <summary>
@@ -87,7 +87,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         Directory.CreateDirectory(staged.Data);
         ServerLog.Write($"fetch the base backup {backup.Label}".TrimEnd());
         var expectedBytes = backup.Bytes > 0 ? backup.Bytes : estimatedBytes;
-        work.RunWithSizeProgress(
+        jobSteps.RunWithSizeProgress(
             staged, expectedBytes, programs => RunRestoreTool(programs, backup, staged), isTooLarge);
         var version = ServerPaths.ReadVersionFile(staged.Data);
         // The agent's own folder (Home) records the major version that the resource runs.
@@ -99,7 +99,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         BackupLabel.ReadStart(staged.Data);
         Directory.CreateDirectory(Path.Combine(staged.Wal, "archive_status"));
         var wal = Path.Combine(staged.Data, "pg_wal");
-        if (Disks.IsFolder(wal)) work.Programs.Run("cp", "-a", $"{wal}/.", staged.Wal);
+        if (Disks.IsFolder(wal)) jobSteps.Programs.Run("cp", "-a", $"{wal}/.", staged.Wal);
         File.Delete(Path.Combine(staged.Data, "recovery.signal"));
     }
 
@@ -153,7 +153,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         ReadInfo(stanza => (
             from backup in stanza.GetProperty("backup").EnumerateArray()
             from database in stanza.GetProperty("db").EnumerateArray()
-            where KeyOf(database) == KeyOf(backup.GetProperty("database"))
+            where GetDatabaseKey(database) == GetDatabaseKey(backup.GetProperty("database"))
                 && database.GetProperty("version").GetString() == $"{ServerPaths.ReadVersionFile(paths.Home)}"
                 // A backup of a stopped server has no WAL.
                 && backup.GetProperty("archive").GetProperty("stop").GetString() is not null
@@ -172,7 +172,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
         backup.TryGetProperty("error", out var error) && error.ValueKind == JsonValueKind.True;
 
     /// <summary>Returns the key by which a backup refers to its database in pgBackRest's list.</summary>
-    private static string KeyOf(JsonElement database) =>
+    private static string GetDatabaseKey(JsonElement database) =>
         $"{database.GetProperty("repo-key")} {database.GetProperty("id")}";
 
     /// <summary>Returns where the backup's WAL begins or ends. A segment's name begins with its timeline.</summary>
@@ -184,7 +184,7 @@ internal sealed partial class BaseBackups(ServerPaths paths, ServerOptions optio
     /// <summary>Runs <c>pgbackrest info</c>, and passes the JSON of the stanza to the given parser.</summary>
     private T ReadInfo<T>(Func<JsonElement, T> readStanza, params string[] arguments)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(work.Cancellation);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(jobSteps.Cancellation);
         timeout.CancelAfter(ListTimeout);
         var lines = RunPgBackRest(new ServerPrograms(paths, timeout.Token), [.. arguments, "--output=json", "info"]);
         try

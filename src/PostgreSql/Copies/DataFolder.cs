@@ -18,7 +18,7 @@ internal sealed class DataFolder(ServerPaths paths)
     private (DateTime Written, ControlFile? File) _control;
 
     /// <summary>The cached end of the WAL, and the control file for which it was found.</summary>
-    private (ControlFile? For, WalEnd? End) _wal;
+    private (ControlFile? For, WalEnd? End) _cachedWalEnd;
 
     /// <summary>
     /// True until a check has found no hung process of the last server. The check is then not repeated.
@@ -31,7 +31,7 @@ internal sealed class DataFolder(ServerPaths paths)
     public ulong SegmentSize => Control.SegmentSize;
 
     /// <summary>The end of the WAL as last observed; null if required WAL is missing.</summary>
-    public WalEnd? End => _wal.End;
+    public WalEnd? End => _cachedWalEnd.End;
 
     /// <summary>
     /// The id of this copy: the content of the id file combined with that file's creation time. A restored backup has
@@ -104,25 +104,25 @@ internal sealed class DataFolder(ServerPaths paths)
         // Once no hung process is found, the search is not repeated.
         if (_mayHaveHungProcesses) _mayHaveHungProcesses = new Postmaster(paths).FindHungProcesses() is not [];
         if (_mayHaveHungProcesses)
-            return Incomplete("a disk hangs, and processes of its last server wait for it: repair that");
+            return CreateIncompleteCopy("a disk hangs, and processes of its last server wait for it: repair that");
         // Each of these marks is a file that exists while a job replaces the data.
         if (ReplacementMark.Read(paths) is not null) return new LocalCopy(Streams: [], CopyData.Partial);
         if (RebuildMark.Read(paths) is { } mark)
             return new LocalCopy(Streams: [], mark.Stage == RebuildStage.Creating ? CopyData.None : CopyData.Partial);
         if (!paths.HasData || IsPristine)
-            return _parts.FindUnmounted() is { } unmounted ? Incomplete(unmounted) : LocalCopy.Empty;
+            return _parts.FindUnmounted() is { } unmounted ? CreateIncompleteCopy(unmounted) : LocalCopy.Empty;
 
         // Data that was restored from a backup, as its backup_label shows, must get a new id. The id does not change by
         // itself if the restore has overwritten the files in place, because the id file then keeps its creation time.
         bool IsNewlyRestored() => !_isIdRenewed && File.Exists(paths.InData("backup_label"));
         if (!File.Exists(IdFile) || IsNewlyRestored()) RenewId();
-        if (_parts.FindMissing(Id) is { } missing) return Incomplete(missing);
+        if (_parts.FindMissing(Id) is { } missing) return CreateIncompleteCopy(missing);
         if (ServerFiles.Read(SpoiledFile) == $"{Id:x16}")
-            return Partial("it has replayed WAL while a disk was missing, and needs a new copy");
+            return CreatePartialCopy("it has replayed WAL while a disk was missing, and needs a new copy");
 
         // Search for the end of the WAL only if the control file has changed, or the last search has failed.
-        if (_wal.For != Control || End is null) _wal = (Control, WalEnd.Find(paths));
-        if (End is not { Position: var end }) return Partial($"WAL that it needs is missing in {paths.Wal}");
+        if (_cachedWalEnd.For != Control || End is null) _cachedWalEnd = (Control, WalEnd.Find(paths));
+        if (End is not { Position: var end }) return CreatePartialCopy($"WAL that it needs is missing in {paths.Wal}");
         var wal = new WalFolder(paths.Wal);
         return LocalCopy.Empty with
         {
@@ -148,7 +148,7 @@ internal sealed class DataFolder(ServerPaths paths)
             TimeSpan.FromSeconds(1));
         if (isComplete) return null;
         if (!isPrimary) ServerFiles.WriteIfChanged(SpoiledFile, $"{Id:x16}");
-        return Incomplete(missing ?? "") with { Server = isPrimary ? ServerState.Primary : ServerState.Starting };
+        return CreateIncompleteCopy(missing ?? "") with { Server = isPrimary ? ServerState.Primary : ServerState.Starting };
     }
 
     public void RenewId()
@@ -157,8 +157,8 @@ internal sealed class DataFolder(ServerPaths paths)
         _isIdRenewed = true;
     }
 
-    private static LocalCopy Partial(string fault) => new(Streams: [], CopyData.Partial, Fault: fault);
+    private static LocalCopy CreatePartialCopy(string fault) => new(Streams: [], CopyData.Partial, Fault: fault);
 
     /// <summary>A partial copy with a part out of reach. See <see cref="LocalCopy.IsIncomplete"/>.</summary>
-    private static LocalCopy Incomplete(string fault) => Partial(fault) with { IsIncomplete = true };
+    private static LocalCopy CreateIncompleteCopy(string fault) => CreatePartialCopy(fault) with { IsIncomplete = true };
 }

@@ -82,7 +82,7 @@ internal sealed partial record OwnedFiles(string Folder, Func<string, bool> IsOw
     {
         foreach (var folder in OwnedEntries.Where(Disks.IsFolder))
         {
-            if (Disks.MountOf(folder) != Disks.MountOf(Folder))
+            if (Disks.GetMount(folder) != Disks.GetMount(Folder))
                 throw new IOException($"{folder} is a mount point, which a repair cannot move: "
                     + "mount only the data directory, pg_wal, or the location of a tablespace");
             Subfolder(folder).CheckCanMove();

@@ -9,7 +9,7 @@ namespace Ocf.PostgreSql;
 /// </summary>
 /// <remarks>
 /// The rebuild mark is a file that records the stage of such a job until the new data is consistent. The "home" is the
-/// agent's own folder. Data is moved by renaming, so it must stay on its mount. For that, <c>Disks.OnSameMountAs</c>
+/// agent's own folder. Data is moved by renaming, so it must stay on its mount. For that, <c>Disks.GetPathOnSameMount</c>
 /// gets a source folder and a destination in the home. It returns that destination if both are on one mount, and
 /// otherwise an equivalent path inside the source folder.
 /// </remarks>
@@ -49,14 +49,14 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         var inHome =
             paths.InHome($"{SetAside}/wal-{timeline}-{DatabaseCopyFormatter.FormatLsn(fork).Replace('/', '-')}");
         // Prefer a folder on the disk of the WAL, and fall back to the agent's own folder.
-        string[] places = [Disks.OnSameMountAs(paths.Wal, paths, inHome), inHome];
+        string[] places = [Disks.GetPathOnSameMount(paths.Wal, paths, inHome), inHome];
         var folder = Array.Find(places, each => ShortageIn(each) is null) ?? throw new IOException(ShortageIn(inHome));
         CopyInto(folder, files);
         ServerLog.Write($"the WAL that only this copy has is in {folder}");
 
         // Returns why the place has no room, or null. What an earlier attempt has copied there needs no more room.
-        string? ShortageIn(string place) =>
-            Disks.FindShortage((place, files.Sum(Libc.AllocatedBytesOf) - OwnedFiles.Wal(place).Bytes));
+        string? ShortageIn(string setAsidePath) =>
+            Disks.FindShortage((setAsidePath, files.Sum(Libc.AllocatedBytesOf) - OwnedFiles.Wal(setAsidePath).Bytes));
     }
 
     /// <summary>
@@ -64,7 +64,7 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     /// it.
     /// </summary>
     public void SetConfigurationAside() => new OwnedFiles(paths.Data, name => ConfigFileNames.Contains(name))
-        .MoveTo(Disks.OnSameMountAs(paths.Data, paths, paths.InHome($"{SetAside}/configuration-{Timestamp}")));
+        .MoveTo(Disks.GetPathOnSameMount(paths.Data, paths, paths.InHome($"{SetAside}/configuration-{Timestamp}")));
 
     /// <summary>
     /// Puts back the files that release 0.3.0 moved out of the data directory during a repair that it did not finish.
@@ -91,25 +91,25 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
     /// The data is merely outdated, and may be deleted once the new copy is consistent. Any other complete data is
     /// kept.
     /// </param>
-    /// <param name="place">Where the data is moved to; null for a <see cref="NewSetAsidePath"/>.</param>
-    public RebuildMark Clear(bool isMerelyOutdated, string? place = null)
+    /// <param name="setAsidePath">Where the data is moved to; null for a <see cref="NewSetAsidePath"/>.</param>
+    public RebuildMark MoveDataAway(bool isMerelyOutdated, string? setAsidePath = null)
     {
         var mark = RebuildMark.Read(paths);
-        var newPlace = place ?? NewSetAsidePath;
+        var keptDataPath = setAsidePath ?? NewSetAsidePath;
         // Where the data goes. An empty path means that it is deleted.
-        var aside = mark switch
+        var destinationPath = mark switch
         {
             // No rebuild was under way, so the data is complete.
-            null => isMerelyOutdated ? paths.InHome($"{Outdated}/{Timestamp}") : newPlace,
+            null => isMerelyOutdated ? paths.InHome($"{Outdated}/{Timestamp}") : keptDataPath,
             // An interrupted clearing continues with the same destination.
             { Stage: RebuildStage.Clearing } => mark.Aside,
             // In the stages Creating and Copying, the new data is still in the staging folders. So a control file in
             // the data directory means that an operator may have put data there, which is kept.
-            { Stage: not RebuildStage.Repairing } when File.Exists(paths.InData("global/pg_control")) => newPlace,
+            { Stage: not RebuildStage.Repairing } when File.Exists(paths.InData("global/pg_control")) => keptDataPath,
             // The leftovers of an unfinished rebuild have no destination, and are deleted.
             _ => "",
         };
-        mark = new RebuildMark(RebuildStage.Clearing, aside, WalLink, Tablespaces);
+        mark = new RebuildMark(RebuildStage.Clearing, destinationPath, WalLink, Tablespaces);
         mark.Write(paths);
         // Move this file first: without it, the rest does not count as a database, even for RebuildMark.
         Move(OwnedFiles.Data(paths.Data).Only("PG_VERSION"), "data");
@@ -129,33 +129,33 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         void Move(OwnedFiles part, string name)
         {
             StagedData.Discard(part.Folder);
-            if (aside == "" || !part.HasFiles)
+            if (destinationPath == "" || !part.HasFiles)
             {
                 part.Delete();
                 return;
             }
 
-            var destination = Disks.OnSameMountAs(part.Folder, paths, aside);
+            var destination = Disks.GetPathOnSameMount(part.Folder, paths, destinationPath);
             if (!Directory.Exists(destination))
                 ServerLog.Write($"the former data of {part.Folder} goes to {destination}");
             part.MoveTo(Path.Combine(destination, name));
         }
     }
 
-    /// <summary>Where <see cref="Clear"/> has put the WAL, if it was given that place.</summary>
-    public string WalIn(string place) =>
-        Path.Combine(Disks.OnSameMountAs(paths.Wal, paths, place), WalLink == "" ? "data/pg_wal" : "wal");
+    /// <summary>Where <see cref="MoveDataAway"/> has put the WAL, if it was given that place.</summary>
+    public string WalIn(string setAsidePath) =>
+        Path.Combine(Disks.GetPathOnSameMount(paths.Wal, paths, setAsidePath), WalLink == "" ? "data/pg_wal" : "wal");
 
-    /// <summary>Undoes <see cref="Clear"/>.</summary>
-    public void PutBack(string place)
+    /// <summary>Undoes <see cref="MoveDataAway"/>.</summary>
+    public void PutBack(string setAsidePath)
     {
-        var data = OwnedFiles.Data(Path.Combine(Disks.OnSameMountAs(paths.Data, paths, place), "data"));
+        var data = OwnedFiles.Data(Path.Combine(Disks.GetPathOnSameMount(paths.Data, paths, setAsidePath), "data"));
         // PG_VERSION moves last, because the directory counts as a database as soon as it has that file.
         data.Without("PG_VERSION").MoveTo(paths.Data);
         foreach (var (oid, folder) in OwnedFiles.TablespacesOf(paths.Data))
             MoveBack(
-                OwnedFiles.Tablespace($"{Disks.OnSameMountAs(folder, paths, place)}/tablespace-{oid}", paths), folder);
-        MoveBack(OwnedFiles.Wal(WalIn(place)), paths.Wal);
+                OwnedFiles.Tablespace($"{Disks.GetPathOnSameMount(folder, paths, setAsidePath)}/tablespace-{oid}", paths), folder);
+        MoveBack(OwnedFiles.Wal(WalIn(setAsidePath)), paths.Wal);
         MoveBack(data, paths.Data);
 
         static void MoveBack(OwnedFiles part, string folder)

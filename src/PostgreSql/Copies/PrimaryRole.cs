@@ -28,9 +28,9 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// Measures the time since the role began. It is reset when the first checkpoint is requested, and then stays at
     /// zero, so that no second one is requested.
     /// </summary>
-    private readonly Stopwatch _withoutCheckpoint = Stopwatch.StartNew();
-    private readonly Stopwatch _stall = new();
-    private ulong _flushed;
+    private readonly Stopwatch _untilFirstCheckpoint = Stopwatch.StartNew();
+    private readonly Stopwatch _flushStallTimer = new();
+    private ulong _lastFlushedLsn;
 
     /// <summary>Null until the current rule is known to be in force.</summary>
     private ulong? _barrier;
@@ -39,9 +39,9 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     private bool _wasAsynchronous;
 
     /// <summary>How often somebody else had changed the agent's settings, as of the last observation.</summary>
-    private int _overrides = server.OverrideCount;
+    private int _lastOverrideCount = server.OverrideCount;
 
-    public CopyDetails Details => new() { StallDuration = _stall.Elapsed };
+    public CopyDetails Details => new() { StallDuration = _flushStallTimer.Elapsed };
 
     public void Apply(SyncRule rule)
     {
@@ -57,9 +57,9 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     public LocalCopy Observe(LocalCopy copy, bool isApplied)
     {
         // Somebody else has changed the agent's settings, so the rule may not have been in force meanwhile.
-        if (_overrides != server.OverrideCount)
+        if (_lastOverrideCount != server.OverrideCount)
         {
-            _overrides = server.OverrideCount;
+            _lastOverrideCount = server.OverrideCount;
             _barrier = null;
             _wasAsynchronous = true;
         }
@@ -79,7 +79,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             _barrier = flushed;
             _wasAsynchronous = false;
         }
-        if (_barrier is not null && _withoutCheckpoint.Elapsed > CheckpointDelay) RequestCheckpoint();
+        if (_barrier is not null && _untilFirstCheckpoint.Elapsed > CheckpointDelay) RequestCheckpoint();
         var streams =
             from sender in senders
             let name = ServerSettings.ParseApplicationName(sender[NameColumn])
@@ -87,7 +87,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             orderby name.Value.Node.Index
             select new WalStream(
                 name.Value, WalText.ParseLsn(sender[FlushedLsnColumn]), WalText.ParseLsn(sender[ReplayedLsnColumn]));
-        var isFlushSlow = _stall.Elapsed > PrimaryRules.SlowFlushThreshold;
+        var isFlushSlow = _flushStallTimer.Elapsed > PrimaryRules.SlowFlushThreshold;
         return copy with
         {
             Server = ServerState.Primary,
@@ -115,9 +115,9 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
             """)[0];
         var flushed = WalText.ParseLsn(row[0]);
         var isWritingWal = row[1] == "t";
-        if (flushed == _flushed && isWritingWal) _stall.Start();
-        else _stall.Reset();
-        _flushed = flushed;
+        if (flushed == _lastFlushedLsn && isWritingWal) _flushStallTimer.Start();
+        else _flushStallTimer.Reset();
+        _lastFlushedLsn = flushed;
         return flushed;
     }
 
@@ -127,7 +127,7 @@ internal sealed class PrimaryRole(ManagedServer server, TimelineHistory history)
     /// </summary>
     private void RequestCheckpoint()
     {
-        _withoutCheckpoint.Reset();
+        _untilFirstCheckpoint.Reset();
         _ = Background.Run(() =>
         {
             using var session = server.Sessions.Connect(ManagedServer.Timeout);

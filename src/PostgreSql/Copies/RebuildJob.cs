@@ -15,18 +15,18 @@ namespace Ocf.PostgreSql;
 /// whose content is then moved into place. <see cref="UpstreamServer"/> is the primary's address, and
 /// <see cref="RepairSource"/> (the "source") queries that primary. The archive queue has the WAL yet to be archived.
 /// </remarks>
-internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId self, DataJobSteps work)
+internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId self, DataJobSteps jobSteps)
 {
     private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(20), RetryDelay = TimeSpan.FromSeconds(1);
 
-    private readonly ServerPrograms _programs = work.Programs;
+    private readonly ServerPrograms _programs = jobSteps.Programs;
     private readonly DataFolder _data = new(paths);
     private readonly ArchiveQueue _archiveQueue = new(paths);
 
     /// <summary>Whether the rewind failed although the source was available, so that only a new copy helps.</summary>
     public bool NeedsNewCopy { get; private set; }
 
-    private PreviousData Previous => work.Previous;
+    private PreviousData PreviousData => jobSteps.Previous;
 
     /// <summary>
     /// Creates the database. An unused one that the distribution's package created is kept, because its configuration
@@ -34,7 +34,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// </summary>
     public void Create()
     {
-        Previous.RestoreOperatorFiles();
+        PreviousData.RestoreOperatorFiles();
         if (RebuildMark.Read(paths) is not null || !_data.IsPristine)
         {
             var staged = new StagedData(paths, tablespaces: []);
@@ -43,15 +43,15 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             // Move data away only if there is any. That writes a mark of another stage than Creating, which after a
             // crash would make an empty directory look like a partial database, and block the next attempt.
             var isEmpty = !OwnedFiles.Data(paths.Data).HasFiles && !OwnedFiles.Wal(paths.Wal).HasFiles;
-            if (!isEmpty) Previous.Clear(isMerelyOutdated: false);
-            var mark = work.WriteMark(RebuildStage.Creating, tablespaces: []);
+            if (!isEmpty) PreviousData.MoveDataAway(isMerelyOutdated: false);
+            var mark = jobSteps.WriteMark(RebuildStage.Creating, tablespaces: []);
             _programs.Run(
                 "initdb", "--data-checksums", "--auth-local=peer", "--auth-host=scram-sha-256", "-D", staged.Data,
                 $"--waldir={staged.Wal}");
-            work.Install(staged, mark);
+            jobSteps.Install(staged, mark);
         }
 
-        work.CreateMissingConfig();
+        jobSteps.CreateMissingConfig();
         _data.RenewId();
         RebuildMark.Remove(paths);
     }
@@ -61,19 +61,19 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// <param name="fork">The LSN at which this copy diverged from the upstream.</param>
     public void Rewind(UpstreamServer upstream, WalPosition end, ulong fork)
     {
-        var source = new RepairSource(paths, upstream, work.Cancellation);
+        var source = new RepairSource(paths, upstream, jobSteps.Cancellation);
         source.CheckIsPrimary();
         // Before version 16 pg_rewind takes the source's timeline from its last checkpoint.
         source.Checkpoint();
-        Previous.RestoreOperatorFiles();
+        PreviousData.RestoreOperatorFiles();
         var tablespaces =
             OwnedFiles.TablespacesOf(paths.Data).UnionBy(source.Tablespaces, each => each.Key).ToDictionary();
         var staged = CheckFolders(tablespaces);
         if (FindRewindObstacle(source, tablespaces) is { } obstacle) throw AbandonRewind(source, obstacle);
         if (new WalFolder(paths.Wal).ListFilesBetween(fork, end.Lsn, _data.SegmentSize) is not { } diverged)
             throw AbandonRewind(source, "the diverged WAL is not complete");
-        Previous.SetWalAside(diverged, end.Timeline, fork);
-        if (!TryStopPast(fork)) throw AbandonRewind(source, $"the server does not stop cleanly; see {paths.Log}");
+        PreviousData.SetWalAside(diverged, end.Timeline, fork);
+        if (!TryStopCleanlyPastFork(fork)) throw AbandonRewind(source, $"the server does not stop cleanly; see {paths.Log}");
         // Keep the WAL that has yet to be archived. The queue holds hard links, so those to files that the rewind may
         // overwrite must become real copies.
         _archiveQueue.EnqueueReady();
@@ -87,7 +87,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             // Only a failure to connect is retried.
             if (!failure.Contains("connection to server") || waiting.Elapsed > ConnectionTimeout)
                 throw AbandonRewind(source, failure);
-            work.Cancellation.WaitHandle.WaitOne(RetryDelay);
+            jobSteps.Cancellation.WaitHandle.WaitOne(RetryDelay);
         }
 
         StartAndCatchUp(upstream, source, server.Context.Settings.HasArchive);
@@ -98,12 +98,12 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// <param name="mayUseBackup">
     /// Prefer a base backup. If none is in the source's history, the data comes from the source.
     /// </param>
-    public void Copy(UpstreamServer upstream, bool isMerelyOutdated, bool mayUseBackup)
+    public void ReplaceWithNewCopy(UpstreamServer upstream, bool isMerelyOutdated, bool mayUseBackup)
     {
-        var source = new RepairSource(paths, upstream, work.Cancellation);
+        var source = new RepairSource(paths, upstream, jobSteps.Cancellation);
         source.CheckIsPrimary();
         source.CheckVersion();
-        var backups = new BaseBackups(paths, server.Context.Options, work);
+        var backups = new BaseBackups(paths, server.Context.Options, jobSteps);
         var history = mayUseBackup ? source.History : null;
         var backup = history is null ? null : backups.Choose(DatabaseGoal.Latest, upstream.System, history);
         if (new DataParts(paths).FindUnmounted() is { } unmounted) throw new IOException(unmounted);
@@ -111,34 +111,34 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         // Reading any setting throws if this node's configuration does not load, before the data is touched.
         if (paths.ConfigFolder != paths.Data && !server.OperatorSettings.IsSaved)
             _programs.ReadSetting("port", paths.Config);
-        Previous.RestoreOperatorFiles();
+        PreviousData.RestoreOperatorFiles();
         // Clear the leftovers of an earlier attempt, which occupy the space that this one needs.
         var isResumed = RebuildMark.Read(paths) is not null;
-        if (isResumed) Previous.Clear(isMerelyOutdated);
+        if (isResumed) PreviousData.MoveDataAway(isMerelyOutdated);
         var staged = CheckFolders(source.Tablespaces);
         var size = CheckRoomForCopy(source);
         server.Stop(ManagedServer.Timeout);
         if (!isResumed)
         {
-            if (_data.IsPristine) Previous.SetConfigurationAside();
+            if (_data.IsPristine) PreviousData.SetConfigurationAside();
             // Queue the WAL that has yet to be archived, unless it is another database's, which would spoil the
             // archive.
             if (IsOfAnotherDatabase(upstream)) _archiveQueue.Abandon();
             else _archiveQueue.EnqueueReady();
-            Previous.Clear(isMerelyOutdated);
+            PreviousData.MoveDataAway(isMerelyOutdated);
         }
 
         var tablespaces = source.Tablespaces.Values;
-        work.WriteMark(RebuildStage.Copying, tablespaces);
+        jobSteps.WriteMark(RebuildStage.Copying, tablespaces);
         if (backup is null)
         {
-            work.RunWithProgress(
+            jobSteps.RunWithProgress(
             [
                 "pg_basebackup", "--progress", "--checkpoint=fast", "--no-manifest", "--no-password",
                 $"--slot={ServerSettings.GetSlotName(self)}", "-D", staged.Data, $"--waldir={staged.Wal}",
                 .. staged.MappingArguments, "-d", upstream.Connection,
             ]);
-            work.Install(staged, work.WriteMark(RebuildStage.Repairing, tablespaces));
+            jobSteps.Install(staged, jobSteps.WriteMark(RebuildStage.Repairing, tablespaces));
         }
         else
         {
@@ -172,7 +172,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// </summary>
     private StagedData CheckFolders(Dictionary<string, string> tablespaces)
     {
-        var ownFolders = Array.ConvertAll(Previous.Tablespaces, Libc.IdentityOf);
+        var ownFolders = Array.ConvertAll(PreviousData.Tablespaces, Libc.IdentityOf);
         foreach (var folder in tablespaces.Values)
             if (!ownFolders.Contains(Libc.IdentityOf(folder)) && OwnedFiles.Tablespace(folder, paths).HasFiles)
                 throw new IOException($"the primary has a tablespace in {folder}, which has other data here: "
@@ -221,7 +221,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// there. A stop is sure to record that position only if replay has found no new checkpoint since the start. So the
     /// server may have to be started and stopped again.
     /// </summary>
-    private bool TryStopPast(ulong fork)
+    private bool TryStopCleanlyPastFork(ulong fork)
     {
         const int maxStarts = 2;
         for (var starts = 0; ; starts++)
@@ -232,7 +232,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             if (isShutDown && (control.ConsistentFrom > fork || control.Checkpoint.Lsn >= fork)) return true;
             if (starts == maxStarts) return false;
             server.Start();
-            work.TryReplayUntil(() => server.IsConsistent() && work.Startup is { IsOutOfWal: true });
+            jobSteps.TryReplayUntil(() => server.IsConsistent() && jobSteps.Startup is { IsOutOfWal: true });
         }
     }
 
@@ -241,7 +241,7 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
     /// </summary>
     private string? RunRewind(UpstreamServer upstream, StagedData staged, Dictionary<string, string> tablespaces)
     {
-        var mark = work.WriteMark(RebuildStage.Repairing, tablespaces.Values);
+        var mark = jobSteps.WriteMark(RebuildStage.Repairing, tablespaces.Values);
         staged.StageCurrentData();
         string? failure;
         try
@@ -249,12 +249,12 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
             // pg_rewind makes new files group-readable if the directory is.
             _programs.Run("chmod", $"--reference={paths.Data}", staged.Data);
             // The copy has diverged, so it counts as a failure if pg_rewind finds nothing to do.
-            failure = work.RunWithProgress(
+            failure = jobSteps.RunWithProgress(
                     "pg_rewind", "--progress", "--no-ensure-shutdown", "-D", staged.Data,
                     $"--source-server={upstream.Connection}")
                 .Find(each => each.EndsWith("no rewind required", StringComparison.Ordinal));
         }
-        catch (Exception fault) when (fault is IOException or OperationCanceledException && !work.HasProgress)
+        catch (Exception fault) when (fault is IOException or OperationCanceledException && !jobSteps.HasProgress)
         {
             // pg_rewind prints a progress line before it changes the first file, so the data is untouched.
             failure = fault.Message;
@@ -290,13 +290,13 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         _data.RenewId();
         // The consistency point may lie just after an idle source's last record, so make it write another.
         source.WriteRecord();
-        var fetch = new WalFetch(paths, server.Context.Options, source, work.Cancellation);
+        var fetch = new WalFetch(paths, server.Context.Options, source, jobSteps.Cancellation);
         // The position from which WAL must still be fetched from the archive; null if the primary has the rest.
         var nextLsn = mayNeedArchive ? fetch.Run(BackupLabel.ReadStart(paths.Data).Lsn) : null;
         server.Start(upstream.StreamingConnectionFor(new(self, _data.Id)));
-        if (!work.TryReplayUntil(server.IsConsistent, nextLsn is null ? null : FetchMore))
+        if (!jobSteps.TryReplayUntil(server.IsConsistent, nextLsn is null ? null : FetchMore))
             throw new IOException($"its replay stands still: {new Postmaster(paths).LastLogMessage}; see {paths.Log}");
-        Previous.FinishRebuild();
+        PreviousData.FinishRebuild();
 
         void FetchMore()
         {

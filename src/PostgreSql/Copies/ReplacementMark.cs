@@ -37,7 +37,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRo
     {
         var mark = Read(paths) ?? new ReplacementMark(new(procedure), work.Previous.NewSetAsidePath);
         mark.Write(paths);
-        work.Previous.Clear(isMerelyOutdated: false, RebuildMark.Read(paths) is null ? mark.Aside : null);
+        work.Previous.MoveDataAway(isMerelyOutdated: false, RebuildMark.Read(paths) is null ? mark.Aside : null);
         return mark;
     }
 
@@ -72,7 +72,7 @@ internal sealed record ReplacementMark(Replacement Data, string Aside, bool IsRo
         if (!IsRollingBack)
         {
             resetMark.Write(paths);
-            if (RebuildMark.Read(paths) is not null) previous.Clear(isMerelyOutdated: false);
+            if (RebuildMark.Read(paths) is not null) previous.MoveDataAway(isMerelyOutdated: false);
             (resetMark with { IsRollingBack = true }).Write(paths);
         }
 

@@ -35,7 +35,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     private readonly Stopwatch _idleTimer = new();
 
     /// <summary>The time since <see cref="IsReceiving"/> last inspected the processes and the WAL.</summary>
-    private readonly Stopwatch _sinceRead = Stopwatch.StartNew();
+    private readonly Stopwatch _sinceReceiverCheck = Stopwatch.StartNew();
 
     /// <summary>The final end of the WAL; null while more WAL may arrive.</summary>
     private WalEnd? _finalEnd = endAtStart;
@@ -52,7 +52,7 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// <summary>The end of the replayed WAL at the last query.</summary>
     private ulong _lastReplayedLsn;
 
-    private bool _wasPaused, _wasAttached;
+    private bool _isPausedByOperator, _wasAttached;
 
     /// <summary>The last result of <see cref="IsReceiving"/>, which it repeats until the next check is due.</summary>
     private bool _isReceiving;
@@ -72,31 +72,31 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
         // A replay that has passed the supposedly final end proves that end wrong.
         var hasReplayedPastEnd = replay?.ReplayedLsn > _finalEnd?.Position.Lsn;
         if (mayWalGrow || hasReplayedPastEnd) _finalEnd = null;
-        var hasMoved = replay is not null && UpdateProgress(replay.ReplayedLsn);
+        var hasReplayAdvanced = replay is not null && UpdateProgress(replay.ReplayedLsn);
         var isStreaming = isAttached && (replay?.IsStreaming ?? IsReceiving());
         if (!mayWalGrow) _finalEnd ??= TryFinalizeWalEnd();
         _position = _finalEnd?.Position ?? _position;
 
-        var (hasBacklog, isBusy, isReplayStalled) = InspectReplay(replay, isAttached, isStreaming, hasMoved);
+        var (hasBacklog, isBusy, isReplayStalled) = InspectReplay(replay, isAttached, isStreaming, hasReplayAdvanced);
         var awaitsFinalEnd = !mayWalGrow && _finalEnd is null;
         TrackDuration(_stallTimer, awaitsFinalEnd || isReplayStalled);
         TrackDuration(_idleTimer, isAttached && !isStreaming && !isBusy);
 
-        var newest = _wal.NewestTimeline;
+        var newestTimeline = _wal.NewestTimeline;
         var history = _wal.ReadHistoryUpTo(_position);
         Details = new CopyDetails
         {
             History = history, StallDuration = _stallTimer.Elapsed, IdleDuration = _idleTimer.Elapsed,
             IsAttached = isAttached,
             // The newest history file is of a later timeline than any of the WAL. False while the end is not final.
-            HasHistoryWithoutWal = newest > _finalEnd?.TargetTimeline,
+            HasHistoryWithoutWal = newestTimeline > _finalEnd?.TargetTimeline,
         };
         var isPaused = HandlePause(replay);
         var isStuck = _stallTimer.Elapsed > StuckReplayTimeout;
         return copy with
         {
             Server = server.Sessions.IsOpen ? ServerState.Standby : ServerState.Starting, Position = _position,
-            NewestTimeline = newest, Forks = history.LastForks, IsFinal = _finalEnd is not null,
+            NewestTimeline = newestTimeline, Forks = history.LastForks, IsFinal = _finalEnd is not null,
             IsStreaming = isStreaming,
             // Whether a promotion would have to wait for replay. A short backlog is normal while WAL is streamed.
             IsReplaying = isAttached ? isStuck || HasLongBacklog(replay) : hasBacklog,
@@ -127,16 +127,16 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// stalled, that is, not working in spite of a backlog. Also wakes a startup process that has overlooked WAL.
     /// </summary>
     private (bool HasBacklog, bool IsBusy, bool IsStalled) InspectReplay(
-        ReplayStatus? replay, bool isAttached, bool isStreaming, bool hasMoved)
+        ReplayStatus? replay, bool isAttached, bool isStreaming, bool hasReplayAdvanced)
     {
         // Without a session the replay position is unknown, so assume a backlog until the process has been inspected.
         var hasBacklog = replay is null || replay.ReplayedLsn < GetAvailableWalEnd(replay);
         // The startup process is inspected only if replay may be stalled.
-        var isHealthy = hasMoved || (!hasBacklog && isStreaming);
+        var isHealthy = hasReplayAdvanced || (!hasBacklog && isStreaming);
         var startup = isHealthy ? null : FindStartupProcess(replay);
         var isOutOfWal = startup is { IsOutOfWal: true };
         var needsIoCheck = replay is null && !isOutOfWal;
-        var isBusy = hasMoved || startup is { IsBusy: true } || (needsIoCheck && HasDoneIo(startup));
+        var isBusy = hasReplayAdvanced || startup is { IsBusy: true } || (needsIoCheck && HasDoneIo(startup));
         if (replay is null)
         {
             // Without a session, only a detached standby whose startup process still has WAL counts as behind.
@@ -193,11 +193,11 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// </summary>
     private bool IsReceiving()
     {
-        if (_sinceRead.Elapsed < WalReadInterval) return _isReceiving;
+        if (_sinceReceiverCheck.Elapsed < WalReadInterval) return _isReceiving;
         var previous = _receiver;
         _receiver = server.Processes[ServerProcess.Receiver].FirstOrDefault();
         RefreshPosition();
-        _sinceRead.Restart();
+        _sinceReceiverCheck.Restart();
         _isReceiving = _receiver is not null && _receiver == previous;
         return _isReceiving;
     }
@@ -229,10 +229,10 @@ internal sealed class StandbyRole(ServerPaths paths, ManagedServer server, WalEn
     /// </summary>
     private bool HandlePause(ReplayStatus? replay)
     {
-        if (replay is not { IsPaused: true }) _wasPaused = false;
-        else if (!_wasPaused) _wasPaused = !server.TryRaiseLimits();
-        if (_wasPaused && !server.IsAttached) server.Sessions.TryQuery("select pg_wal_replay_resume()");
-        return _wasPaused;
+        if (replay is not { IsPaused: true }) _isPausedByOperator = false;
+        else if (!_isPausedByOperator) _isPausedByOperator = !server.TryRaiseLimits();
+        if (_isPausedByOperator && !server.IsAttached) server.Sessions.TryQuery("select pg_wal_replay_resume()");
+        return _isPausedByOperator;
     }
 
     /// <summary>

@@ -15,17 +15,17 @@ namespace Ocf.PostgreSql;
 /// </remarks>
 /// <param name="record">The database record that contains the procedure.</param>
 internal sealed class UpgradeJob(
-    ServerPaths paths, ManagedServer server, DataJobSteps work, DatabaseRecord record, DatabaseProcedure procedure)
+    ServerPaths paths, ManagedServer server, DataJobSteps jobSteps, DatabaseRecord record, DatabaseProcedure procedure)
 {
     private readonly CopyContext _context = server.Context;
 
     /// <summary>
     /// Checks that the upgrade can succeed. Runs on each node under the old version, and changes no data.
     /// </summary>
-    /// <param name="place">The new version and the location of its programs and data.</param>
-    public void Check(ServerPlace place, bool isPrimary)
+    /// <param name="otherVersion">The new version and the location of its programs and data.</param>
+    public void Check(ServerPlace otherVersion, bool isPrimary)
     {
-        var newPaths = FindPaths(place);
+        var newPaths = FindPaths(otherVersion);
         if (newPaths.Data == paths.Data) throw new IOException("the new version needs its own folder: add pgdata=PATH");
         if (new Postmaster(newPaths).Id is not null)
             throw new IOException($"a server runs in {newPaths.Data}: stop it, and disable its unit");
@@ -40,16 +40,16 @@ internal sealed class UpgradeJob(
 
         // If the WAL is outside the data directory, pg_wal is a link. The new version then needs such a folder too.
         // Either the command names one, or the new data directory already links to one.
-        bool HasNewWalFolder() => place.Wal != "" || new DirectoryInfo(newPaths.Wal).LinkTarget is not null;
+        bool HasNewWalFolder() => otherVersion.Wal != "" || new DirectoryInfo(newPaths.Wal).LinkTarget is not null;
         if (new DirectoryInfo(paths.Wal).LinkTarget is { } wal && !HasNewWalFolder())
             throw new IOException(
                 $"the WAL is in {wal}, and the new version needs its own folder there: add waldir=PATH");
 
-        var nodeConfig = new NodeConfiguration(paths, server.OperatorSettings.Common);
-        var allSettings = string.Join('\n', nodeConfig.Settings, server.OperatorSettings.Common);
+        var nodeConfig = new NodeConfiguration(paths, server.OperatorSettings.CommonLines);
+        var allSettings = string.Join('\n', nodeConfig.Settings, server.OperatorSettings.CommonLines);
         if (RunSettingsTrial(newPaths, nodeConfig, allSettings) is { } fault)
             throw new IOException(
-                $"version {place.Version} refuses a line in 'settings', in this node's files or of ALTER SYSTEM: "
+                $"version {otherVersion.Version} refuses a line in 'settings', in this node's files or of ALTER SYSTEM: "
                 + fault);
         if (isPrimary) CheckDatabase(newPaths, $"{allSettings}\n{ServerFiles.Read(paths.AutoConfig)}");
         if (procedure.IsCheckOnly) return;
@@ -62,9 +62,9 @@ internal sealed class UpgradeJob(
     /// Checks that the upgrade can be undone: the old copies must be able to elect a primary and to start. Runs on each
     /// node under the new version.
     /// </summary>
-    public void CheckUndo(ServerPlace place, NodeId self)
+    public void CheckUndo(ServerPlace otherVersion, NodeId self)
     {
-        var oldPaths = FindPaths(place);
+        var oldPaths = FindPaths(otherVersion);
 
         // The election after an undo needs the copies that were complete before the upgrade. A node without such a
         // copy has nothing to check.
@@ -73,29 +73,29 @@ internal sealed class UpgradeJob(
         var neededHere = neededCopies?.Where(each => each.Node == self).ToList();
         if (neededHere is not [var needed]) return;
         if (!oldPaths.HasData)
-            throw new IOException($"the data of version {place.Version} is gone from {oldPaths.Data}");
+            throw new IOException($"the data of version {otherVersion.Version} is gone from {oldPaths.Data}");
         var copy = new DataFolder(oldPaths).Observe();
         if (copy.Data != CopyData.Whole || copy.Id != needed.Id)
             throw new IOException($"{oldPaths.Data} no longer has the copy from before the upgrade"
                 + (copy.Fault == "" ? "" : $": {copy.Fault}"));
-        var common = new OperatorSettings(oldPaths, () => _context.Options).Common;
-        var nodeConfig = new NodeConfiguration(oldPaths, common);
-        if (RunSettingsTrial(oldPaths, nodeConfig, $"{nodeConfig.Settings}\n{common}") is { } fault)
-            throw new IOException($"version {place.Version} would not start: {fault}");
+        var clusterFileSettings = new OperatorSettings(oldPaths, () => _context.Options).CommonLines;
+        var nodeConfig = new NodeConfiguration(oldPaths, clusterFileSettings);
+        if (RunSettingsTrial(oldPaths, nodeConfig, $"{nodeConfig.Settings}\n{clusterFileSettings}") is { } fault)
+            throw new IOException($"version {otherVersion.Version} would not start: {fault}");
     }
 
     /// <summary>
     /// Carries the configuration over on a node that was down during the upgrade, before it gets its first copy of the
     /// new version.
     /// </summary>
-    public static void CarryOverMissedUpgrade(ServerPaths paths, ManagedServer server, ServerPlace previous)
+    public static void CarryOverMissedUpgrade(ServerPaths paths, ManagedServer server, ServerPlace oldVersion)
     {
         // Nothing is left to do if the new version already has a saved configuration, or has files waiting for it.
         if (server.OperatorSettings.IsSaved || new CarriedFiles(paths).AreWaiting) return;
         ServerPaths oldPaths;
         try
         {
-            oldPaths = ServerPaths.Find(server.Context.WithPlace(previous));
+            oldPaths = ServerPaths.Find(server.Context.WithPlace(oldVersion));
         }
         catch (AgentException)
         {
@@ -107,13 +107,13 @@ internal sealed class UpgradeJob(
             oldPaths.Data != paths.Data && oldPaths.Owner == server.Context.Resource && File.Exists(oldPaths.Config)
                 && oldPaths.HasData;
         if (!hasOwnOldCopy) return;
-        new CarriedFiles(paths).Collect(new(oldPaths, server.OperatorSettings.Common), server.Context.Options.Port);
+        new CarriedFiles(paths).Collect(new(oldPaths, server.OperatorSettings.CommonLines), server.Context.Options.Port);
     }
 
     /// <summary>Runs <c>pg_upgrade</c> and installs its result. Called under the new version.</summary>
-    public void Run(ServerPlace from)
+    public void Run(ServerPlace oldVersion)
     {
-        var oldPaths = FindPaths(from);
+        var oldPaths = FindPaths(oldVersion);
         // Stop any servers left by an attempt that was killed.
         server.Stop(TimeSpan.Zero);
         if (ServerProcess.FindKeepers(_context.Resource).ContainsValue(oldPaths.Data))
@@ -129,19 +129,19 @@ internal sealed class UpgradeJob(
         var sizes = source.MeasureSizes(paths.Data);
         var staged = new StagedData(paths, tablespaces: []);
         var tablespaces = OwnedFiles.TablespacesOf(oldPaths.Data).Values;
-        var mark = ReplacementMark.Begin(paths, work, procedure.Id);
-        work.WriteMark(RebuildStage.Copying, tablespaces);
+        var replacementMark = ReplacementMark.Begin(paths, jobSteps, procedure.Id);
+        jobSteps.WriteMark(RebuildStage.Copying, tablespaces);
         staged.Check();
         var upgrade = new PgUpgrade(keeper: paths, old: oldPaths, next: paths, _context.Options.User);
         upgrade.Prepare(
-            work.Programs, staged.Data, staged.Wal,
-            $"{new CarriedFiles(paths).Settings}\n{server.OperatorSettings.Common}");
+            jobSteps.Programs, staged.Data, staged.Wal,
+            $"{new CarriedFiles(paths).Settings}\n{server.OperatorSettings.CommonLines}");
         // The old server will archive nothing more, so move its unarchived WAL into the agent's queue.
         new ArchiveQueue(oldPaths).EnqueueReady();
         try
         {
-            upgrade.StopOldAsPrimary(work.Cancellation);
-            work.RunWithSizeProgress(
+            upgrade.StopOldAsPrimary(jobSteps.Cancellation);
+            jobSteps.RunWithSizeProgress(
                 staged, sizes.Sum(each => each.Bytes),
                 programs => upgrade.Run(programs, staged.Data, $"--jobs={Math.Min(Environment.ProcessorCount, 8)}"));
         }
@@ -152,9 +152,9 @@ internal sealed class UpgradeJob(
             ServerFiles.WriteIfChanged(oldPaths.InData("standby.signal"), text: "");
         }
 
-        work.Install(staged, work.WriteMark(RebuildStage.Repairing, tablespaces));
+        jobSteps.Install(staged, jobSteps.WriteMark(RebuildStage.Repairing, tablespaces));
         CheckServerStarts();
-        mark.Complete(paths);
+        replacementMark.Complete(paths);
     }
 
     /// <summary>Whether the data directory has a database that somebody has used, or any foreign files.</summary>
@@ -166,10 +166,10 @@ internal sealed class UpgradeJob(
 
     /// <summary>Starts a trial server of that version with this node's settings, rules and files.</summary>
     /// <returns>The reason why it does not start; null if it starts.</returns>
-    private string? RunSettingsTrial(ServerPaths version, NodeConfiguration nodeConfig, string settings)
+    private string? RunSettingsTrial(ServerPaths versionPaths, NodeConfiguration nodeConfig, string settings)
     {
         var rules = ServerFiles.Read(nodeConfig.RuleFiles["pg_hba.conf"]).Split('\n');
-        return new SettingsTrial(version, work.Cancellation).Run(
+        return new SettingsTrial(versionPaths, jobSteps.Cancellation).Run(
             new TrialSetup(settings, rules) { Files = [.. nodeConfig.DataEntries, .. nodeConfig.ConfigEntries],
                 ReportsLineNumbers = false });
     }
@@ -181,25 +181,25 @@ internal sealed class UpgradeJob(
     private void CheckServerStarts()
     {
         var postmaster = new Postmaster(paths);
-        server.StartClosed();
+        server.StartClosedToClients();
         var isStarted = Postmaster.WaitFor(
-            () => server.HasEnded || postmaster.IsReady || work.Cancellation.IsCancellationRequested,
+            () => server.HasEnded || postmaster.IsReady || jobSteps.Cancellation.IsCancellationRequested,
             DataJobSteps.SilenceTimeout);
-        work.Cancellation.ThrowIfCancellationRequested();
+        jobSteps.Cancellation.ThrowIfCancellationRequested();
         if (!isStarted || server.HasEnded)
             throw new IOException($"the new server does not start: {postmaster.LastLogMessage}");
         server.Stop(DataJobSteps.SilenceTimeout);
     }
 
     /// <summary>Resolves the paths of the version at that place, and checks that its programs are installed.</summary>
-    private ServerPaths FindPaths(ServerPlace place)
+    private ServerPaths FindPaths(ServerPlace otherVersion)
     {
-        var context = _context.WithPlace(place);
+        var context = _context.WithPlace(otherVersion);
         context.Options.Validate();
         if (context.Options.Programs is { } programs)
         {
             var withNamedPrograms = paths with { Programs = programs };
-            withNamedPrograms.CheckPrograms(place.Version);
+            withNamedPrograms.CheckPrograms(otherVersion.Version);
         }
 
         ServerPaths found;
@@ -209,12 +209,12 @@ internal sealed class UpgradeJob(
         }
         catch (AgentException fault) when (fault.Error == AgentError.NotInstalled)
         {
-            throw new IOException(place.Programs == ""
-                ? $"PostgreSQL {place.Version} is in no usual place: install it, or add bindir=PATH pgdata=PATH"
-                : $"the programs in {place.Programs} have no usual data directory: add pgdata=PATH");
+            throw new IOException(otherVersion.Programs == ""
+                ? $"PostgreSQL {otherVersion.Version} is in no usual place: install it, or add bindir=PATH pgdata=PATH"
+                : $"the programs in {otherVersion.Programs} have no usual data directory: add pgdata=PATH");
         }
 
-        found.CheckPrograms(place.Version);
+        found.CheckPrograms(otherVersion.Version);
         return found;
     }
 
@@ -224,7 +224,7 @@ internal sealed class UpgradeJob(
         // The port of the temporary server. The running primary has the configured one.
         const string freePort = "50433";
         var data = paths.InHome("upgrade-check");
-        var programs = new ServerPrograms(newPaths, work.Cancellation);
+        var programs = new ServerPrograms(newPaths, jobSteps.Cancellation);
         var upgrade = new PgUpgrade(keeper: paths, old: paths, next: newPaths, _context.Options.User);
         if (Directory.Exists(data)) ServerFiles.Remove(data);
         try

@@ -12,7 +12,7 @@ namespace Ocf.PostgreSql;
 /// being elected, and where a segment is missing it would follow an abandoned timeline.
 /// </remarks>
 internal sealed class WalFetch(
-    ServerPaths paths, ServerOptions options, RepairSource source, CancellationToken cancellation)
+    ServerPaths paths, ServerOptions options, RepairSource primary, CancellationToken cancellation)
 {
     /// <summary>The maximum amount of fetched WAL that may wait for replay, not counting one further segment.</summary>
     private const ulong MaxBytes = 256 << 20;
@@ -28,8 +28,8 @@ internal sealed class WalFetch(
     public ulong? Run(ulong from, bool forcesFirstSegment = false)
     {
         var control = ControlFile.Read(paths);
-        var history = source.History;
-        var namesOnPrimary = source.ListWalNames().ToHashSet();
+        var history = primary.History;
+        var namesOnPrimary = primary.ListWalNames().ToHashSet();
         var segmentSize = control.SegmentSize;
         // The timeline whose history was last compared with the archive's; zero before the first comparison.
         var checkedTimeline = 0;
@@ -37,7 +37,7 @@ internal sealed class WalFetch(
         // History files are installed in order, beginning with that of the timeline on which the fetch starts.
         // history.Ends lists each timeline with the LSN at which it ends, oldest first.
         var firstTimeline = history.Ends.FirstOrDefault(end => end.Lsn >= from).Timeline;
-        var lastInstalledHistory = firstTimeline - 1;
+        var lastTimelineWithHistoryFile = firstTimeline - 1;
         for (var lsn = firstLsn; ; lsn += segmentSize)
         {
             // A segment belongs to the timeline on which it was completed, which is the first that reaches the
@@ -48,7 +48,7 @@ internal sealed class WalFetch(
             var mustFetch = forcesFirstSegment && lsn == firstLsn;
             var isOnPrimary = isBeingWritten || namesOnPrimary.Contains(name);
             if (isOnPrimary && !mustFetch) return null;
-            if (isBeingWritten) throw RequestCompletion();
+            if (isBeingWritten) throw CompleteSegmentAndCreateError();
             if (lsn - firstLsn >= MaxBytes) return lsn;
             if (segmentTimeline != checkedTimeline)
             {
@@ -66,8 +66,8 @@ internal sealed class WalFetch(
             Install(file, name, control);
             // Install the history files only after the segment. A server that has a timeline's history file but none of
             // its WAL is stuck if that timeline is then abandoned (CopyDetails.HasHistoryWithoutWal).
-            for (; lastInstalledHistory < checkedTimeline; lastInstalledHistory++)
-                InstallHistory(lastInstalledHistory + 1);
+            for (; lastTimelineWithHistoryFile < checkedTimeline; lastTimelineWithHistoryFile++)
+                InstallHistory(lastTimelineWithHistoryFile + 1);
         }
     }
 
@@ -77,9 +77,9 @@ internal sealed class WalFetch(
     /// idle primary would not complete it by itself before the standby is given up and copied anew.
     /// </summary>
     /// <returns>The exception that ends this run. The next run finds the segment.</returns>
-    private IOException RequestCompletion()
+    private IOException CompleteSegmentAndCreateError()
     {
-        source.CompleteSegment();
+        primary.CompleteSegment();
         return new IOException("it needs the segment that the primary was still writing");
     }
 
@@ -91,7 +91,7 @@ internal sealed class WalFetch(
     {
         var file = Path.Combine(paths.Wal, "xlogtemp.0");
         return _archive.Fetch(name, cancellation, file)
-            ?? (source.TryFetchUnarchived(name, segmentSize, file) ? file : null);
+            ?? (primary.TryFetchUnarchived(name, segmentSize, file) ? file : null);
     }
 
     /// <summary>
@@ -124,7 +124,7 @@ internal sealed class WalFetch(
     {
         var file = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));
         if (timeline == 1 || File.Exists(file)) return;
-        if (source.ReadHistoryFile(timeline) is { } text) ServerFiles.WriteIfChanged(file, text);
+        if (primary.ReadHistoryFile(timeline) is { } text) ServerFiles.WriteIfChanged(file, text);
         else new WalFolder(paths.Wal).SkipTimelines(timeline - 1, timeline + 1);
     }
 }

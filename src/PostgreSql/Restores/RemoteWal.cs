@@ -14,14 +14,14 @@ internal sealed class RemoteWal(
     private const int SegmentNameLength = 24;
 
     private readonly string _folder = WalSupply.FolderOf(paths);
-    private readonly HashSet<string> _requested = [];
+    private readonly HashSet<string> _requestedSegments = [];
 
     /// <summary>The servers that answer, and have the same database.</summary>
     private RepairSource[] Sources => field ??=
     [
         .. from node in context.Nodes
            where node.Id != context.Self?.Id
-           let server = new UpstreamServer(ReplicationLogin.ConnectionTo(node, context.Options, paths), control.System)
+           let server = new UpstreamServer(ReplicationLogin.BuildConnectionString(node, context.Options, paths), control.System)
            let source = new RepairSource(paths, server, cancellation)
            where TryRequest(source.HasSameDatabase)
            select source,
@@ -31,7 +31,7 @@ internal sealed class RemoteWal(
     /// <returns>False if no server has more of it than this node, or if it was requested before.</returns>
     public bool TryFetchSegment(string name)
     {
-        if (!_requested.Add(name)) return false;
+        if (!_requestedSegments.Add(name)) return false;
         var download = Path.Combine(Directory.CreateDirectory(_folder).FullName, "download");
         var bytesBefore = new LocalWal(paths, _folder).CountBytesOf(name, control);
         var bestBytes = bytesBefore;

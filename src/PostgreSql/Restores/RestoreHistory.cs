@@ -18,17 +18,17 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     /// <param name="isAbandoned">
     /// Whether an earlier restore has abandoned the known history, so that no later timeline continues it.
     /// </param>
-    /// <param name="start">The start position of the newest backup.</param>
-    /// <param name="time">
+    /// <param name="backupStart">The start position of the newest backup.</param>
+    /// <param name="targetTime">
     /// The target time. If nothing is known, timelines begun by restores after this time are not followed.
     /// </param>
     /// <param name="readLocal">Reads a history file of this database from a copy.</param>
     public static RestoreHistory Find(
-        ArchiveReader archive, ControlFile control, WalPosition known, bool isAbandoned, WalPosition start, long time,
+        ArchiveReader archive, ControlFile control, WalPosition known, bool isAbandoned, WalPosition backupStart, long targetTime,
         Func<int, string?> readLocal)
     {
         var isPositionKnown = known.Timeline != 0;
-        var timeline = isPositionKnown ? known.Timeline : start.Timeline;
+        var timeline = isPositionKnown ? known.Timeline : backupStart.Timeline;
         var laterHistories = archive.FetchHistoriesAbove(timeline);
         var newest = laterHistories.Keys.Append(timeline).Max();
         var candidates = laterHistories.Reverse().Select(each => new RestoreHistory(each.Key, each.Value, newest));
@@ -39,7 +39,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
         var text = timeline == 1 ? "" : readLocal(timeline);
         if (text is not null) return new(timeline, text, newest);
         // Archiving may have begun on the backup's timeline. Its ancestors do not matter for a replay from there.
-        if (timeline == start.Timeline) return new(timeline, Text: "", newest);
+        if (timeline == backupStart.Timeline) return new(timeline, Text: "", newest);
         // Fetch returns null on success, and otherwise the reason for the failure.
         if (archive.Fetch(WalFolder.HistoryName(timeline)) is { } refusal)
             throw new IOException(
@@ -50,7 +50,7 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
         bool CanFollow(RestoreHistory candidate)
         {
             if (isPositionKnown) return !isAbandoned && BackupLabel.HistoryContains(candidate.Forks, known);
-            return !candidate.HasRestoreAfter(time) && candidate.BelongsToDatabase(control, start, archive);
+            return !candidate.HasRestoreAfter(targetTime) && candidate.BelongsToDatabase(control, backupStart, archive);
         }
     }
 
@@ -59,18 +59,18 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     /// WAL folder. All other timelines get placeholder files, so that the server does not reuse their numbers.
     /// </summary>
     /// <param name="highestUsed">The highest timeline that anybody has used. The server begins the next one.</param>
-    public void WriteFiles(string wal, int ancestor, int highestUsed)
+    public void WriteFiles(string walFolder, int ancestor, int highestUsed)
     {
-        foreach (var file in Directory.GetFiles(wal, "*.history")) File.Delete(file);
+        foreach (var file in Directory.GetFiles(walFolder, "*.history")) File.Delete(file);
         var timelines = Forks.Ends.Select(end => end.Timeline).Where(number => number > 1 && number <= ancestor);
         foreach (var timeline in timelines)
         {
-            var path = Path.Combine(wal, WalFolder.HistoryName(timeline));
+            var path = Path.Combine(walFolder, WalFolder.HistoryName(timeline));
             ServerFiles.WriteIfChanged(
                 path, timeline == Timeline ? Text : WalText.DeriveAncestorHistoryFile(timeline, Text));
         }
 
-        new WalFolder(wal).SkipTimelines(currentTimeline: 1, highestUsed + 1);
+        new WalFolder(walFolder).SkipTimelines(currentTimeline: 1, highestUsed + 1);
     }
 
     private bool HasRestoreAfter(long time) => WalText.ParseRestores(Text).Any(restore => restore.Time > time);

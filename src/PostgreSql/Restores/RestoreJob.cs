@@ -13,7 +13,7 @@ namespace Ocf.PostgreSql;
 /// data is in place, <see cref="Run"/> does the staging too.
 /// </remarks>
 internal sealed class RestoreJob(
-    ServerPaths paths, ManagedServer server, DataJobSteps work, ProcedureFacts facts, RestorePreparation preparation)
+    ServerPaths paths, ManagedServer server, DataJobSteps jobSteps, ProcedureFacts facts, RestorePreparation preparation)
 {
     private readonly CopyContext _context = server.Context;
 
@@ -32,7 +32,7 @@ internal sealed class RestoreJob(
             session.Query("set synchronous_commit = local; select pg_current_xact_id()");
         }
 
-        var source = new RestoreSource(paths, _context, work, facts, preparation) { IsServerRunning = true };
+        var source = new RestoreSource(paths, _context, jobSteps, facts, preparation) { IsServerRunning = true };
         if (source.MustSetDataAsideFirst)
         {
             // The backup cannot be fetched yet. Check the disk space, and get the WAL that only running servers give.
@@ -58,40 +58,40 @@ internal sealed class RestoreJob(
         server.Stop(ManagedServer.Timeout);
         // After an interrupted attempt, put the previous data back and begin again.
         ReplacementMark.Read(paths)?.PutBack(paths);
-        var queue = new ArchiveQueue(paths);
-        queue.EnqueueReady();
+        var archiveQueue = new ArchiveQueue(paths);
+        archiveQueue.EnqueueReady();
 
-        var source = new RestoreSource(paths, _context, work, facts, preparation);
+        var source = new RestoreSource(paths, _context, jobSteps, facts, preparation);
         // Normally the present data stays in place until the restore is known to work. It must go first only if the
         // backup has yet to be fetched, and would overwrite its tablespaces.
         var mustSetAsideNow = preparation.Prepared is null && source.MustSetDataAsideFirst;
-        var mark = mustSetAsideNow ? SetPresentDataAside() : null;
+        var replacementMark = mustSetAsideNow ? SetPresentDataAside() : null;
         var prepared = preparation.Prepared is { } earlier ? source.CatchUp(earlier) : source.Prepare();
         preparation.Prepared = null;
         // BestStop is the position at which the replay is to end, with the last commit before that position.
         var (end, lastCommit) = prepared.Search.BestStop ?? throw new IOException("the WAL has no consistent end");
         // The server replays all WAL that it is given, so the WAL itself is cut off at the chosen end.
         var restoreCommand = prepared.Supply.CutOffAt(
-            end, source.ArchiveFor(prepared.Staged), new ArchiveTool(paths, source.ArchiveOptions).RestoreCommand);
+            end, source.CreateArchiveReader(prepared.Staged), new ArchiveTool(paths, source.ArchiveOptions).RestoreCommand);
 
-        mark ??= SetPresentDataAside();
+        replacementMark ??= SetPresentDataAside();
         Install(prepared.Staged);
         var timeline = Recover(prepared.History, end, restoreCommand, prepared.Search.Demands);
 
         // Arrange for the replayed WAL that the archive lacks, and the new timeline's history file, to be archived.
         // Files that were queued for another database must not be archived for this one.
         var isOtherDatabase = prepared.Control.System != facts.Record.System;
-        if (isOtherDatabase) queue.Abandon();
-        foreach (var segment in prepared.Supply.UnarchivedBefore(end)) queue.Add(segment);
+        if (isOtherDatabase) archiveQueue.Abandon();
+        foreach (var segment in prepared.Supply.UnarchivedBefore(end)) archiveQueue.Add(segment);
         // The agent's queue now has what the archive lacks, so the server's own archiver must not send it again.
-        queue.MarkDone(queue.ReadyNames);
+        archiveQueue.MarkDone(archiveQueue.ReadyNames);
         var historyFile = Path.Combine(paths.Wal, WalFolder.HistoryName(timeline));
         ServerFiles.WriteIfChanged(
             historyFile, WalText.WithRestoreAsReason(File.ReadAllText(historyFile), DateTime.UtcNow));
-        queue.MarkReady(WalFolder.HistoryName(timeline));
+        archiveQueue.MarkReady(WalFolder.HistoryName(timeline));
         SwitchWalSegment();
         var endOfWal = StopsAtEndOfWal(prepared.Search) ? prepared.Search.End : (WalPosition?)null;
-        mark.Complete(paths, new RestoreResult(end, prepared.History.Timeline, lastCommit, endOfWal));
+        replacementMark.Complete(paths, new RestoreResult(end, prepared.History.Timeline, lastCommit, endOfWal));
     }
 
     /// <summary>
@@ -105,9 +105,9 @@ internal sealed class RestoreJob(
     /// <summary>Moves the present data away, and returns the marker on disk from which it can be put back.</summary>
     private ReplacementMark SetPresentDataAside()
     {
-        var mark = ReplacementMark.Begin(paths, work, facts.Procedure.Id);
-        work.WriteMark(RebuildStage.Copying, tablespaces: []);
-        return mark;
+        var replacementMark = ReplacementMark.Begin(paths, jobSteps, facts.Procedure.Id);
+        jobSteps.WriteMark(RebuildStage.Copying, tablespaces: []);
+        return replacementMark;
     }
 
     /// <summary>
@@ -119,7 +119,7 @@ internal sealed class RestoreJob(
         OwnedFiles.Wal(staged.Wal).Delete();
         Directory.CreateDirectory(Path.Combine(staged.Wal, "archive_status"));
         var tablespaces = staged.Tablespaces.Count > 0 ? staged.Tablespaces : OwnedFiles.TablespacesOf(staged.Data);
-        work.Install(staged, work.WriteMark(RebuildStage.Repairing, tablespaces.Values));
+        jobSteps.Install(staged, jobSteps.WriteMark(RebuildStage.Repairing, tablespaces.Values));
     }
 
     /// <summary>Replays the WAL up to the end, stops the server, and verifies the new timeline's fork.</summary>
@@ -132,7 +132,7 @@ internal sealed class RestoreJob(
         var preparedTransactions = demands.MaxPrepared + ServerFiles.ListEntries(paths.InData("pg_twophase")).Length;
         server.StartRecovery(end.Timeline, restoreCommand, preparedTransactions, () =>
             history.WriteFiles(paths.Wal, end.Timeline, highestUsed));
-        if (!work.TryReplayUntil(() => server.HasEnded || postmaster.IsReady, onOutOfWal: () => { }))
+        if (!jobSteps.TryReplayUntil(() => server.HasEnded || postmaster.IsReady, onOutOfWal: () => { }))
             throw new IOException($"the replay stands still; see {paths.Log}");
         if (server.HasEnded)
             throw new IOException($"the recovery has failed: {postmaster.LastLogMessage}; see {paths.Log}");
@@ -157,7 +157,7 @@ internal sealed class RestoreJob(
     /// (<see cref="UpstreamServer.SegmentSentFrom"/>). The server is stopped, so the statement is piped into
     /// <c>postgres --single</c>.
     /// </summary>
-    private void SwitchWalSegment() => work.Programs.Run(
+    private void SwitchWalSegment() => jobSteps.Programs.Run(
     [
         "sh", "-c", """echo 'select pg_switch_wal()' | "$@" """, "sh", "postgres", "--single", "-D", paths.ConfigFolder,
         $"--config_file={ServerSettings.GetFilePath(paths)}", "--exit_on_error=on",

@@ -18,14 +18,14 @@ namespace Ocf.PostgreSql;
 /// </para>
 /// </remarks>
 internal sealed class RestoreSource(
-    ServerPaths paths, CopyContext context, DataJobSteps work, ProcedureFacts facts, RestorePreparation preparation)
+    ServerPaths paths, CopyContext context, DataJobSteps jobSteps, ProcedureFacts facts, RestorePreparation preparation)
 {
     /// <summary>A standby may need a moment to receive the WAL that its primary has reported.</summary>
     private static readonly TimeSpan StreamTimeout = TimeSpan.FromSeconds(5),
         PollInterval = TimeSpan.FromMilliseconds(300);
 
     private readonly DatabaseGoal _goal = facts.Procedure.Goal;
-    private readonly BaseBackups _backups = new(paths, context.Options, work);
+    private readonly BaseBackups _backups = new(paths, context.Options, jobSteps);
 
     /// <summary>
     /// Whether the current data must be moved away before the backup is fetched, because the operator's backup command
@@ -54,8 +54,8 @@ internal sealed class RestoreSource(
             ? new ServerOptions(parameter => parameter.Default ?? "")
             : context.Options;
 
-    public ArchiveReader ArchiveFor(StagedData staged) =>
-        new(paths, ArchiveOptions, staged.Data, WalSupply.FolderOf(paths), work.Cancellation);
+    public ArchiveReader CreateArchiveReader(StagedData staged) =>
+        new(paths, ArchiveOptions, staged.Data, WalSupply.FolderOf(paths), jobSteps.Cancellation);
 
     /// <summary>Throws if the disks have no room for the backup next to the present data.</summary>
     /// <param name="backupBytes">The size of the backup; zero to assume that of the present data.</param>
@@ -79,7 +79,7 @@ internal sealed class RestoreSource(
     public void FetchUnarchivedWal()
     {
         preparation.Stage([]);
-        RemoteWalOf(ControlFile.Read(paths)).FetchUnarchived();
+        CreateRemoteWal(ControlFile.Read(paths)).FetchUnarchived();
     }
 
     /// <summary>Stages the set-aside data or a backup, and finds the target in its WAL.</summary>
@@ -103,8 +103,8 @@ internal sealed class RestoreSource(
     private (SetAsideData Data, ControlFile Control)? FindSetAsideData()
     {
         // Aside is the folder with the data that the last restore has replaced.
-        if (!_goal.UndoesRestore || facts.Record.Restored is not { Aside: not "" and var place }) return null;
-        var data = new SetAsideData(paths, place);
+        if (!_goal.UndoesRestore || facts.Record.Restored is not { Aside: not "" and var asideFolder }) return null;
+        var data = new SetAsideData(paths, asideFolder);
         return data.ReadControlFile() is { } control && control.System == facts.Known.System ? (data, control) : null;
     }
 
@@ -112,7 +112,7 @@ internal sealed class RestoreSource(
     {
         var staged = preparation.Stage(data.Tablespaces);
         if (Disks.FindShortage(data.Sizes) is { } shortage) throw new IOException(shortage);
-        data.CopyTo(staged, work);
+        data.CopyTo(staged, jobSteps);
         // Replay starts at the last checkpoint's redo point, and must get at least past the checkpoint record.
         var origin = new ReplayOrigin(control.Redo, Math.Max(control.ConsistentFrom, control.Checkpoint.Lsn + 1));
         var prepared =
@@ -136,35 +136,35 @@ internal sealed class RestoreSource(
         var ownHistory = LocalWal.ReadHistoryIn(paths.Wal, facts.Known.End.Timeline) is { } text
             ? WalText.ParseHistory(text, facts.Known.End with { Lsn = ulong.MaxValue })
             : null;
-        var fetched = ChooseBackup(facts.Known.System, ownHistory, MaxBackupEnd) ?? throw NoBackupError();
-        var staged = Fetch(fetched);
+        var stagedBackup = ChooseBackup(facts.Known.System, ownHistory, MaxBackupEnd) ?? throw CreateNoBackupError();
+        var staged = Fetch(stagedBackup);
         // pgBackRest can read the archive only with data of its database, so a backup had to be fetched first. The
         // history in the archive may rule that backup out, so choose again. From here on there are two backups: the one
         // whose files are staged, and the candidate whose WAL is searched. The candidate is fetched once it succeeds.
         var control = ControlFile.Read(paths with { Data = staged.Data });
         var history = FindHistory(staged, control, BackupLabel.ReadStart(staged.Data));
-        var backup = ChooseBackup(control.System, history.Forks, MaxBackupEnd) ?? throw NoBackupError();
+        var candidate = ChooseBackup(control.System, history.Forks, MaxBackupEnd) ?? throw CreateNoBackupError();
         // A search may stop at this LSN, because the search from a newer backup has covered the WAL after it.
         var searchEndLsn = ulong.MaxValue;
         while (true)
         {
-            var prepared = CreateSearch(staged, control, history, backup.Origin ?? OriginOf(staged), searchEndLsn);
+            var prepared = CreateSearch(staged, control, history, candidate.Origin ?? ReadOrigin(staged), searchEndLsn);
             // A search that has read nothing yet ends at the start of the backup.
             var start = prepared.Search.End;
             if (BackupLabel.HistoryContains(history.Forks, start)) SearchWal(prepared);
             if (prepared.Search.HasTarget)
-                return backup == fetched ? prepared : prepared with { Staged = Fetch(backup) };
+                return candidate == stagedBackup ? prepared : prepared with { Staged = Fetch(candidate) };
             searchEndLsn = prepared.Search.ConsistentAt ?? searchEndLsn;
-            if (backup.Origin is { ConsistentAt: { } end })
+            if (candidate.Origin is { ConsistentAt: { } end })
             {
                 // pgBackRest lists where each backup ends, so an older one can be searched before it is fetched.
-                backup = ChooseBackup(control.System, history.Forks, end - 1) ?? throw NoBackupError();
+                candidate = ChooseBackup(control.System, history.Forks, end - 1) ?? throw CreateNoBackupError();
             }
             else
             {
                 // The operator's command lists no backups, so an older one must be fetched before it can be searched.
-                fetched = FetchOlder(backup, start, staged);
-                backup = fetched;
+                stagedBackup = FetchOlder(candidate, start, staged);
+                candidate = stagedBackup;
             }
         }
     }
@@ -176,19 +176,19 @@ internal sealed class RestoreSource(
     private BaseBackup FetchOlder(BaseBackup backup, WalPosition start, StagedData staged)
     {
         var written = File.GetLastWriteTimeUtc(Path.Combine(staged.Data, "backup_label")) - DateTime.UnixEpoch;
-        const int oneSecond = 1_000_000;
-        var older = new BaseBackup(Math.Min(backup.Time - oneSecond, written.Ticks / TimeSpan.TicksPerMicrosecond));
+        const int oneSecondInMicroseconds = 1_000_000;
+        var older = new BaseBackup(Math.Min(backup.Time - oneSecondInMicroseconds, written.Ticks / TimeSpan.TicksPerMicrosecond));
         try
         {
             Fetch(older);
         }
         catch (IOException fault)
         {
-            throw new IOException($"{NoBackupError().Message}: {fault.Message}");
+            throw new IOException($"{CreateNoBackupError().Message}: {fault.Message}");
         }
 
         // The command may have returned the same backup again, in which case there is no older one.
-        return BackupLabel.ReadStart(staged.Data).IsBehind(start) ? older : throw NoBackupError();
+        return BackupLabel.ReadStart(staged.Data).IsBehind(start) ? older : throw CreateNoBackupError();
     }
 
     /// <summary>
@@ -213,7 +213,7 @@ internal sealed class RestoreSource(
         return staged;
     }
 
-    private IOException NoBackupError()
+    private IOException CreateNoBackupError()
     {
         var problem = _goal.Target is { Kind: RestoreTargetKind.Transaction or RestoreTargetKind.RestorePoint }
             ? $"{_goal.FormatRestoreTarget()} is not in the WAL of the present history after any backup"
@@ -227,7 +227,7 @@ internal sealed class RestoreSource(
     /// <summary>
     /// Reads from a fetched backup where its replay begins and, for a backup of a standby, where it becomes consistent.
     /// </summary>
-    private ReplayOrigin OriginOf(StagedData staged) => new(
+    private ReplayOrigin ReadOrigin(StagedData staged) => new(
         BackupLabel.ReadStart(staged.Data),
         BackupLabel.IsFromStandby(staged.Data)
             ? ControlFile.Read(paths with { Data = staged.Data }).ConsistentFrom
@@ -253,7 +253,7 @@ internal sealed class RestoreSource(
     {
         if (facts.Known.IsAbandoned && control.System != facts.Known.System)
             throw new IOException("the backup is of another database than the one of that time");
-        var archive = ArchiveFor(staged);
+        var archive = CreateArchiveReader(staged);
         var isPresentDatabase = control.System == facts.Record.System;
         // Only a restore to a time limits which timelines may be followed.
         var time = _goal.Target is null ? _goal.Time : DatabaseGoal.Latest;
@@ -265,15 +265,15 @@ internal sealed class RestoreSource(
         string? ReadHistoryFile(int timeline)
         {
             if (isPresentDatabase && LocalWal.ReadHistoryIn(paths.Wal, timeline) is { } current) return current;
-            if (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var place }
-                && LocalWal.ReadHistoryIn(work.Previous.WalIn(place), timeline) is { } setAside)
+            if (_goal.UndoesRestore && facts.Record.Restored is { Aside: not "" and var asideFolder }
+                && LocalWal.ReadHistoryIn(jobSteps.Previous.WalIn(asideFolder), timeline) is { } setAside)
                 return setAside;
             var isInArchive = archive.Fetch(WalFolder.HistoryName(timeline)) is null;
             if (isInArchive) return File.ReadAllText(archive.FetchedFile);
             if (LocalWal.ReadHistoryIn(staged.Wal, timeline) is { } inBackup) return inBackup;
             if (!isPresentDatabase) return null;
             return new LocalWal(paths, WalSupply.FolderOf(paths)).FindHistory(timeline)
-                ?? RemoteWalOf(control).FetchHistory(timeline);
+                ?? CreateRemoteWal(control).FetchHistory(timeline);
         }
     }
 
@@ -294,7 +294,7 @@ internal sealed class RestoreSource(
     private void SearchWal(PreparedRestore prepared)
     {
         var (staged, control, history, supply, search) = prepared;
-        var archive = ArchiveFor(staged);
+        var archive = CreateArchiveReader(staged);
         var knownEnd = FindKnownEnd(control);
         var neededLsn = _goal.Target is { Kind: RestoreTargetKind.Lsn } target ? target.Number : knownEnd.Lsn;
         Directory.CreateDirectory(WalSupply.FolderOf(paths));
@@ -302,17 +302,17 @@ internal sealed class RestoreSource(
         // must come from this node's own stream. Otherwise the check would pass on a node that cannot get the last
         // records once the other servers have stopped. Nobody writes an abandoned history, so it has no such limit.
         var remoteLimit = facts.Known.IsAbandoned ? ulong.MaxValue : knownEnd.Lsn;
-        var remote = RemoteWalOf(control);
+        var remote = CreateRemoteWal(control);
         ReadAvailableWal();
         var waited = Stopwatch.StartNew();
         while (IsWalMissing() && IsServerRunning && waited.Elapsed < StreamTimeout)
         {
-            work.Cancellation.WaitHandle.WaitOne(PollInterval);
+            jobSteps.Cancellation.WaitHandle.WaitOne(PollInterval);
             ReadAvailableWal();
         }
 
         if (search.IsFinished || search.EndsAtNamedCommit) return;
-        if (IsWalMissing()) throw MissingWalError(
+        if (IsWalMissing()) throw CreateMissingWalError(
             search,
             $"before {DatabaseCopyFormatter.FormatLsn(neededLsn)}{DescribeHolder(knownEnd)}: {supply.GapDescription}");
         try
@@ -325,7 +325,7 @@ internal sealed class RestoreSource(
         }
         catch (IOException fault)
         {
-            throw MissingWalError(search, $"because {fault.Message}");
+            throw CreateMissingWalError(search, $"because {fault.Message}");
         }
 
         // For a target time, the search has found no later commit. If no copy is left to show where the WAL ends, the
@@ -333,7 +333,7 @@ internal sealed class RestoreSource(
         var hasCopy = control.System == facts.Known.System && facts.Known.End.Timeline != 0;
         var hasTargetTime = _goal is { Target: null, Time: not DatabaseGoal.Latest };
         if (hasTargetTime && !hasCopy)
-            throw MissingWalError(
+            throw CreateMissingWalError(
                 search, $"before {_goal.FormatRestoreTarget()}, and no copy shows whether commits are missing");
 
         bool IsWalMissing() => !search.IsFinished && search.End.Lsn < neededLsn;
@@ -346,7 +346,7 @@ internal sealed class RestoreSource(
         }
     }
 
-    private RemoteWal RemoteWalOf(ControlFile control) => new(paths, context, control, work.Cancellation);
+    private RemoteWal CreateRemoteWal(ControlFile control) => new(paths, context, control, jobSteps.Cancellation);
 
     /// <summary>Returns the clause of an error message that says who has reached that position.</summary>
     private string DescribeHolder(WalPosition knownEnd)
@@ -358,7 +358,7 @@ internal sealed class RestoreSource(
             : ", which the database has reached";
     }
 
-    private IOException MissingWalError(TargetSearch search, string why)
+    private IOException CreateMissingWalError(TargetSearch search, string why)
     {
         // Suggest the furthest point that can be reached. It is named by the time of its last commit if there is one,
         // and if the goal is a time or the set-aside data. Otherwise it is named by its LSN.

@@ -4,7 +4,7 @@ namespace Ocf.PostgreSql;
 /// The data that an earlier restore has set aside on this node. A restore that returns to it copies it like a backup,
 /// so that a failure or a power loss leaves it unchanged.
 /// </summary>
-/// <param name="place">The path to which <see cref="PreviousData.Clear"/> has moved the data.</param>
+/// <param name="place">The path to which <see cref="PreviousData.MoveDataAway"/> has moved the data.</param>
 internal sealed class SetAsideData(ServerPaths paths, string place)
 {
     /// <summary>
@@ -13,7 +13,7 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
     /// </summary>
     private static readonly string[] NotCopied = ["pg_wal", "pg_replslot"];
 
-    private readonly string _data = Path.Combine(Disks.OnSameMountAs(paths.Data, paths, place), "data");
+    private readonly string _data = Path.Combine(Disks.GetPathOnSameMount(paths.Data, paths, place), "data");
 
     public Dictionary<string, string> Tablespaces => OwnedFiles.TablespacesOf(_data);
 
@@ -65,5 +65,5 @@ internal sealed class SetAsideData(ServerPaths paths, string place)
 
     /// <summary>Returns the folder to which a tablespace, given by its OID and real folder, was moved.</summary>
     private string FolderOf(KeyValuePair<string, string> tablespace) =>
-        $"{Disks.OnSameMountAs(tablespace.Value, paths, place)}/tablespace-{tablespace.Key}";
+        $"{Disks.GetPathOnSameMount(tablespace.Value, paths, place)}/tablespace-{tablespace.Key}";
 }

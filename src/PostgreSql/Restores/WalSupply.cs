@@ -14,7 +14,7 @@ namespace Ocf.PostgreSql;
 /// segment in which the history forks has several names. A fetch from the archive returns null on success, and
 /// otherwise an <c>ArchiveRefusal</c>, which says why it failed.
 /// </remarks>
-internal sealed class WalSupply(ServerPaths paths, ControlFile control, TimelineHistory history, LocalWal local)
+internal sealed class WalSupply(ServerPaths paths, ControlFile control, TimelineHistory history, LocalWal localWal)
 {
     /// <summary>How many timelines above the newest known one are probed for a continuation of the WAL.</summary>
     private const int TimelinesAhead = 2;
@@ -22,7 +22,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>
     /// The offsets from a missing segment at which the archive is probed, to tell its end from a gap.
     /// </summary>
-    private static readonly uint[] LookAhead = [1, 2, 3, 4, 5, 6, 8, 12, 16, 32, 64, 256];
+    private static readonly uint[] LookAheadOffsets = [1, 2, 3, 4, 5, 6, 8, 12, 16, 32, 64, 256];
 
     private readonly string _folder = FolderOf(paths);
     private readonly ulong _segmentSize = control.SegmentSize;
@@ -45,7 +45,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// <summary>Why there is no more WAL, as a part of a message.</summary>
     public string GapDescription => _lastRequest switch
     {
-        { Refusal: null } => $"{NamesOf(_lastRequest.Number)[0]} in the archive is damaged",
+        { Refusal: null } => $"{GetSegmentNames(_lastRequest.Number)[0]} in the archive is damaged",
         { Refusal: { } refusal, LocalFile: null } =>
             $"no running copy has {refusal.Name}, and the archive does not give it ({refusal})",
         { Refusal: { } refusal } =>
@@ -79,7 +79,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     public IEnumerable<string> NamesAtEndOf(TargetSearch search, ulong limit)
     {
         ulong[] numbers = [search.End.Lsn / _segmentSize, _lastRequest.Number];
-        return numbers.Where(number => number < limit / _segmentSize).SelectMany(NamesOf);
+        return numbers.Where(number => number < limit / _segmentSize).SelectMany(GetSegmentNames);
     }
 
     /// <summary>Gives the search the records that it has not seen, until it has finished or the WAL ends.</summary>
@@ -103,14 +103,14 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     public void CheckArchiveEnds(ArchiveReader archive, int newestTimeline)
     {
         // If the archive did deliver the last segment, then the WAL ran out because that segment is damaged.
-        if (_lastRequest.Refusal is not { } first) throw new IOException(GapDescription);
-        List<ArchiveRefusal> refusals = [first];
+        if (_lastRequest.Refusal is not { } firstRefusal) throw new IOException(GapDescription);
+        List<ArchiveRefusal> refusals = [firstRefusal];
 
         // A later segment in the archive would show a gap. Probe at growing distances, and wherever the history forks.
         var forks = history.Ends.SkipLast(1).Select(end => end.Lsn / _segmentSize)
             .Where(number => number > _lastRequest.Number);
-        var laterNumbers = LookAhead.Select(step => _lastRequest.Number + step).Union(forks);
-        foreach (var name in laterNumbers.Select(each => NamesOf(each)[0]))
+        var laterNumbers = LookAheadOffsets.Select(step => _lastRequest.Number + step).Union(forks);
+        foreach (var name in laterNumbers.Select(each => GetSegmentNames(each)[0]))
         {
             if (archive.Fetch(name) is not { } refusal)
                 throw new IOException($"{GapDescription}, although it has the later {name}");
@@ -141,9 +141,9 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         var number = (end.Lsn - 1) / _segmentSize;
         ProvideSegment(number, archive);
         var lastName = ArchivedRange.NameOf(end with { Lsn = number * _segmentSize }, _segmentSize);
-        var provided =
-            Array.Find(NamesOf(number), name => File.Exists(PathOf(name))) ?? throw new IOException(GapDescription);
-        Disks.Rename(PathOf(provided), PathOf(lastName));
+        var providedName =
+            Array.Find(GetSegmentNames(number), name => File.Exists(PathOf(name))) ?? throw new IOException(GapDescription);
+        Disks.Rename(PathOf(providedName), PathOf(lastName));
         // Shortening the file and extending it again fills the rest of the segment with zeros.
         using (var segment = File.OpenHandle(PathOf(lastName), access: FileAccess.Write))
         {
@@ -183,7 +183,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     /// Returns the file names of that segment on each timeline that has a part of it, newest timeline first. The newest
     /// timeline's file contains all the parts.
     /// </summary>
-    private string[] NamesOf(ulong number)
+    private string[] GetSegmentNames(ulong number)
     {
         var start = number * _segmentSize;
         // Skip the timelines that end before the segment, and stop with the first that reaches the segment's end.
@@ -198,8 +198,8 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     {
         if (_segmentToDelete is not null) File.Delete(PathOf(_segmentToDelete));
         _segmentToDelete = null;
-        var names = NamesOf(number);
-        _lastRequest = (number, Refusal: TryFetch(names[0], names[0], archive), LocalFile: null);
+        var names = GetSegmentNames(number);
+        _lastRequest = (number, Refusal: FetchFromArchive(names[0], names[0], archive), LocalFile: null);
         if (_lastRequest.Refusal is null)
         {
             _lastArchived = names[0];
@@ -213,9 +213,9 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         foreach (var name in names)
         {
             var isOlderTimeline = name != names[0];
-            if (isOlderTimeline && TryFetch(name, name, archive) is null) return;
-            if (isOlderTimeline && TryFetch($"{name}.partial", name, archive) is null) return;
-            if (local.FindSegment(name, control) is not { } file) continue;
+            if (isOlderTimeline && FetchFromArchive(name, name, archive) is null) return;
+            if (isOlderTimeline && FetchFromArchive($"{name}.partial", name, archive) is null) return;
+            if (localWal.FindSegment(name, control) is not { } file) continue;
             CopyLocalSegment(file, name);
             _lastRequest.LocalFile = file;
             return;
@@ -223,7 +223,7 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
     }
 
     /// <summary>Fetches an archived file and stores it under the segment's name. Returns null on success.</summary>
-    private ArchiveRefusal? TryFetch(string archivedName, string name, ArchiveReader archive)
+    private ArchiveRefusal? FetchFromArchive(string archivedName, string name, ArchiveReader archive)
     {
         if (archive.Fetch(archivedName) is { } refusal) return refusal;
         if (!IsSegmentOf(control, archive.FetchedFile, name))

@@ -35,15 +35,15 @@ internal sealed record ArchivePass(
     /// <returns>The files that this node has to archive, and could not.</returns>
     public List<string> Run(CancellationToken cancellation)
     {
-        var failed = new List<string>();
-        foreach (var file in _queue.Files.TakeWhile(_ => failed.Count < MaxFailures))
+        var failedFiles = new List<string>();
+        foreach (var file in _queue.Files.TakeWhile(_ => failedFiles.Count < MaxFailures))
         {
             cancellation.ThrowIfCancellationRequested();
-            if (!TryHandleWithoutArchiving(file) && !TryArchive(file, cancellation)) failed.Add(file);
+            if (!TryHandleWithoutArchiving(file) && !TryArchive(file, cancellation)) failedFiles.Add(file);
         }
 
         _queue.RemoveIfEmpty();
-        return failed;
+        return failedFiles;
     }
 
     /// <summary>
@@ -98,9 +98,9 @@ internal sealed record ArchivePass(
         // The first eight digits of a segment's name are its timeline.
         var timeline = (int)WalText.ParseHex(segment[..8]);
         var ancestor = History.Ends.LastOrDefault(end => end.Timeline <= timeline).Timeline;
-        var text =
+        var historyText =
             ServerFiles.ReadIfAccessible(Path.Combine(Paths.Wal, WalFolder.HistoryName(History.Ends[^1].Timeline)));
-        return WalText.ParseRestores(text).Any(restore => restore.Timeline == ancestor);
+        return WalText.ParseRestores(historyText).Any(restore => restore.Timeline == ancestor);
     }
 
     /// <summary>Archives the file. Without a command, a primary hands it to its server's own archiver.</summary>

@@ -27,10 +27,10 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     public string InheritedFolder => Disks.AgentPathIn(paths.Wal, "inherited");
 
     /// <summary>The folder for files that no restore along the primary's history needs.</summary>
-    public string AbandonedFolder => Disks.OnSameMountAs(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
+    public string AbandonedFolder => Disks.GetPathOnSameMount(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
 
     /// <summary>The folder for files that the archive has refused, and is only presumed to have.</summary>
-    public string RefusedFolder => Disks.OnSameMountAs(paths.Wal, paths, paths.InHome("set-aside/wal-refused"));
+    public string RefusedFolder => Disks.GetPathOnSameMount(paths.Wal, paths, paths.InHome("set-aside/wal-refused"));
 
     /// <summary>The queued files, in WAL order.</summary>
     public string[] Files =>
@@ -153,7 +153,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     /// <summary>Queues a segment that a restore has found outside the archive.</summary>
     public void Add(string file)
     {
-        using var held = FolderLock.EnterScope();
+        using var folderLock = FolderLock.EnterScope();
         DurableFile.CreateDirectory(OwnFolder);
         var queued = Path.Combine(OwnFolder, Path.GetFileName(file));
         if (!File.Exists(queued)) Disks.Link(file, queued);
@@ -185,7 +185,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
 
     public void RemoveIfEmpty()
     {
-        using var held = FolderLock.EnterScope();
+        using var folderLock = FolderLock.EnterScope();
         foreach (var folder in (string[])[OwnFolder, InheritedFolder])
             if (Directory.Exists(folder) && !FilesIn(folder).Any())
                 ServerFiles.Remove(folder);
@@ -208,7 +208,7 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     {
         names = Array.FindAll(names, each => File.Exists(Path.Combine(paths.Wal, each)));
         if (names is []) return;
-        using var held = FolderLock.EnterScope();
+        using var folderLock = FolderLock.EnterScope();
         DurableFile.CreateDirectory(folder);
         foreach (var name in names.Where(each => !File.Exists(Path.Combine(folder, each))))
             Disks.Link(Path.Combine(paths.Wal, name), Path.Combine(folder, name));

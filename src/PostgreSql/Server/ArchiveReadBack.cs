@@ -50,10 +50,10 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
             // Several segments may fail and be dropped between two observations, and only the last failure is visible.
             // So also suspect the preceding segment, if this server has archived it since the last observation. The
             // first eight digits of a name are its timeline.
-            var earlier = SegmentBefore(lastFailed, segmentSize);
-            var isOfThisServer = archivedBefore.StartsWith(earlier[..8], StringComparison.Ordinal)
-                || queue.IsDone(earlier);
-            if (isOfThisServer && string.CompareOrdinal(earlier, archivedBefore) > 0) _suspects.Add(earlier);
+            var precedingSegment = GetPreviousSegmentName(lastFailed, segmentSize);
+            var isOfThisServer = archivedBefore.StartsWith(precedingSegment[..8], StringComparison.Ordinal)
+                || queue.IsDone(precedingSegment);
+            if (isOfThisServer && string.CompareOrdinal(precedingSegment, archivedBefore) > 0) _suspects.Add(precedingSegment);
         }
 
         _previous = (failureCount, lastArchived);
@@ -92,7 +92,7 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
             .Where(each => !TryConfirm(each, reader, cancellation)).ToArray());
     }
 
-    private static string SegmentBefore(string name, ulong segmentSize)
+    private static string GetPreviousSegmentName(string name, ulong segmentSize)
     {
         // A name has three groups of eight hexadecimal digits: the timeline, the upper 32 bits of the LSN, and the
         // segment's index within those 4 GB.

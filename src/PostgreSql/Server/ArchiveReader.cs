@@ -19,10 +19,10 @@ internal sealed record ArchiveRefusal(string Name, int ExitCode, string Output)
 /// command such as <c>cp</c> has the same exit code for both, so a refusal counts as "absent" only if it looks like the
 /// refusals for other absent files.
 /// </summary>
-/// <param name="data">A data directory of the archive's database, by which pgBackRest selects its files.</param>
+/// <param name="dataDirectory">A data directory of the archive's database, by which pgBackRest selects its files.</param>
 /// <param name="folder">The folder for the fetched file and the command's output.</param>
 internal sealed partial class ArchiveReader(
-    ServerPaths paths, ServerOptions options, string data, string folder, CancellationToken cancellation)
+    ServerPaths paths, ServerOptions options, string dataDirectory, string folder, CancellationToken cancellation)
 {
     /// <summary>
     /// How many timelines in a row may lack a history file before the search ends. A forced promotion skips 32.
@@ -46,13 +46,13 @@ internal sealed partial class ArchiveReader(
         // The archive is read with pgBackRest if a stanza is configured, and otherwise with the restore command.
         if (options is { Stanza: "", RestoreCommand: "" })
             return new ArchiveRefusal(name, ExitCode: 1, "no archive is configured");
-        var output = Path.Combine(Directory.CreateDirectory(folder).FullName, "output");
+        var outputFile = Path.Combine(Directory.CreateDirectory(folder).FullName, "output");
         File.Delete(FetchedFile);
-        File.Delete(output);
-        var code = ArchiveCommand.Run(paths, CommandFor(name, output), cancellation);
+        File.Delete(outputFile);
+        var code = ArchiveCommand.Run(paths, BuildCommand(name, outputFile), cancellation);
         return code == 0 && new FileInfo(FetchedFile) is { Exists: true, Length: > 0 }
             ? null
-            : new ArchiveRefusal(name, code, ServerFiles.Read(output).Trim().ReplaceLineEndings(" "));
+            : new ArchiveRefusal(name, code, ServerFiles.Read(outputFile).Trim().ReplaceLineEndings(" "));
     }
 
     /// <summary>
@@ -87,23 +87,23 @@ internal sealed partial class ArchiveReader(
         // An absent file is refused like most of the others: with the same exit code, and with the same output.
         var failed = refusals.Find(IsError)
             ?? FindOutlier(refusals, each => $"{each.ExitCode}")
-            ?? FindOutlier(refusals, NormalizedOutputOf);
+            ?? FindOutlier(refusals, NormalizeOutput);
         if (failed is not null) throw new IOException($"{failed.Name} cannot be fetched from the archive ({failed})");
     }
 
     /// <summary>Returns the command's output without digits, which removes file names, times and process ids.</summary>
-    private static string NormalizedOutputOf(ArchiveRefusal refusal) => HexDigitPattern().Replace(refusal.Output, "");
+    private static string NormalizeOutput(ArchiveRefusal refusal) => HexDigitPattern().Replace(refusal.Output, "");
 
-    private string[] CommandFor(string name, string output)
+    private string[] BuildCommand(string name, string outputFile)
     {
         if (!UsesPgBackRest)
             return ArchiveCommand.WrapInShell(
-                paths.Data, ArchiveCommand.Expand(options.RestoreCommand, name, FetchedFile, paths.Data), output);
+                paths.Data, ArchiveCommand.Expand(options.RestoreCommand, name, FetchedFile, paths.Data), outputFile);
         return ArchiveCommand.WrapInShell(
-            data,
-            $"pgbackrest --stanza={options.Stanza} --pg1-path={ArchiveTool.Quote(data)} --log-level-console=warn "
+            dataDirectory,
+            $"pgbackrest --stanza={options.Stanza} --pg1-path={ArchiveTool.Quote(dataDirectory)} --log-level-console=warn "
                 + $"archive-get {name} {ArchiveTool.Quote(FetchedFile)}",
-            output);
+            outputFile);
     }
 
     /// <summary>

@@ -64,7 +64,7 @@ internal sealed class CopyContext(string[] variables)
     /// <summary>Returns the value of a resource parameter; null if it is unset or empty.</summary>
     public string? Parameter(string name) => GetVariable($"OCF_RESKEY_{name}");
 
-    public NodeSet NodesWhere(Func<string, bool> matchesName) =>
+    public NodeSet GetNodesMatching(Func<string, bool> matchesName) =>
         Nodes.Where(each => matchesName(each.Name)).Aggregate(NodeSet.Empty, (nodes, each) => nodes + each.Id);
 
     /// <summary>Returns the value of a variable; null if it is unset or empty.</summary>

@@ -32,8 +32,8 @@ internal static partial class Disks
     /// Returns a path to which files of <paramref name="folder"/> can be renamed. That is <paramref name="inHome"/>, a
     /// path in the agent's home folder, if both are on the same mount. Otherwise it is a path inside the folder itself.
     /// </summary>
-    public static string OnSameMountAs(string folder, ServerPaths paths, string inHome) =>
-        MountOf(folder) == MountOf(paths.Home)
+    public static string GetPathOnSameMount(string folder, ServerPaths paths, string inHome) =>
+        GetMount(folder) == GetMount(paths.Home)
             ? inHome
             : AgentPathIn(folder, Path.GetRelativePath(paths.Home, inHome));
 
@@ -41,7 +41,7 @@ internal static partial class Disks
     /// Identifies the mount of a path. The results are equal exactly where a rename works, so they differ for two
     /// mounts of one device, and for two subvolumes.
     /// </summary>
-    public static (ulong? Device, string Mount) MountOf(string path)
+    public static (ulong? Device, string Mount) GetMount(string path)
     {
         // O_PATH: open the folder only to identify it, which needs no permission to read it.
         const int onlyPath = 0x200000;
@@ -58,7 +58,7 @@ internal static partial class Disks
     /// <returns>A message about a file system that is too small; null if none is.</returns>
     public static string? FindShortage(params IEnumerable<(string Folder, long Bytes)> needs)
     {
-        foreach (var needsOnDevice in needs.GroupBy(need => MountOf(need.Folder).Device))
+        foreach (var needsOnDevice in needs.GroupBy(need => GetMount(need.Folder).Device))
         {
             // The message names the folder that needs the most.
             var folder = needsOnDevice.MaxBy(each => each.Bytes).Folder;

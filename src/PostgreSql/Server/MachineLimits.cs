@@ -45,9 +45,9 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
         var neededMegabytes = ParseLeadingNumber(readSetting("shared_memory_size"));
         // Under strict overcommit the kernel grants no more than CommitLimit. That limit leaves out huge pages, which
         // the server tries first, so it is used only on a machine that has none.
-        var isStrict = ServerFiles.ReadIfAccessible("/proc/sys/vm/overcommit_memory").Trim() == StrictOvercommit
+        var usesCommitLimit = ServerFiles.ReadIfAccessible("/proc/sys/vm/overcommit_memory").Trim() == StrictOvercommit
             && ReadMemInfo("HugePages_Total") == 0;
-        var availableMegabytes = (isStrict ? ReadMemInfo("CommitLimit") : ReadMemInfo("MemTotal")) >> 10;
+        var availableMegabytes = (usesCommitLimit ? ReadMemInfo("CommitLimit") : ReadMemInfo("MemTotal")) >> 10;
         return availableMegabytes > 0 && neededMegabytes > availableMegabytes
             ? $"the server would need {neededMegabytes} MB of shared memory, and this machine has "
                 + $"{availableMegabytes} MB: "
@@ -70,10 +70,10 @@ internal sealed class MachineLimits(ServerPaths paths, string config, Func<strin
     {
         // Only an absolute path is checked. A relative one lies in the data directory.
         if (!IsOn("logging_collector") || _settings.ValueOf("log_directory") is not ['/', ..] folder) return null;
-        var existing = Directory.Exists(folder) ? folder : Path.GetDirectoryName(folder.TrimEnd('/')) ?? "/";
+        var folderToTest = Directory.Exists(folder) ? folder : Path.GetDirectoryName(folder.TrimEnd('/')) ?? "/";
         try
         {
-            new ServerPrograms(paths).Run("test", "-w", existing);
+            new ServerPrograms(paths).Run("test", "-w", folderToTest);
             return null;
         }
         catch (ProgramFailure)

@@ -19,7 +19,7 @@ namespace Ocf.PostgreSql;
 /// under <c>Alone</c> a commit waits for no standby. The "upstream" is the server from which a standby streams.
 /// </para>
 /// </remarks>
-internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyContext> context) : IDisposable
+internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyContext> getContext) : IDisposable
 {
     /// <summary>A server that answers nothing for this long has failed.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
@@ -41,7 +41,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private readonly Stopwatch _sinceShutdown = new();
 
     /// <summary>The settings that are in the file; null before the first write, and after one that failed.</summary>
-    private ServerSettings? _written;
+    private ServerSettings? _writtenSettings;
 
     /// <summary>The command-line arguments that raise a standby's limits to those of its primary.</summary>
     private string[] _raisedLimits = [];
@@ -68,12 +68,12 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private int _processId;
 
     public ServerSessions Sessions => field ??= new(_postmaster, (timeout, isForReplication) =>
-        SqlSession.Open(_postmaster.Socket, context().Options.User, timeout, isForReplication));
+        SqlSession.Open(_postmaster.Socket, getContext().Options.User, timeout, isForReplication));
 
     /// <summary>The operator's settings, from this node's files and the cluster file.</summary>
-    public OperatorSettings OperatorSettings { get; } = new(paths, () => context().Options);
+    public OperatorSettings OperatorSettings { get; } = new(paths, () => getContext().Options);
 
-    public CopyContext Context => context();
+    public CopyContext Context => getContext();
 
     /// <inheritdoc cref="ServerSettings.Successors"/>
     public NodeSet? Successors { get; set; }
@@ -83,9 +83,9 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
 
     /// <summary>
     /// Whether <c>pg_upgrade</c> must be able to log in to every database. See
-    /// <see cref="ReplicationLogin.WithRules"/>.
+    /// <see cref="ReplicationLogin.AddHbaRules"/>.
     /// </summary>
-    public bool IsInspected { get; set; }
+    public bool AllowsUpgradeLogins { get; set; }
 
     /// <summary>Whether a package upgrade has replaced the executable that the server is running.</summary>
     public bool HasNewPrograms => Libc.IdentityOf($"/proc/{_processId}/exe") is { } running
@@ -114,11 +114,11 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     public ILookup<string, ServerProcess> Processes => ServerProcess.GetChildren(_processId);
 
     private ServerSettings DesiredSettings => new(
-        self, context().Options.Port, context().Options.SlotSize, OperatorSettings.UsableFile,
+        self, getContext().Options.Port, getContext().Options.SlotSize, OperatorSettings.UsableFile,
         IsAttached ? $"{_upstream} passfile={ServerSettings.Quote(_passwordFile)}" : "", Rule,
         new ArchiveQueue(paths).IsEmpty)
     {
-        CommonSettings = OperatorSettings.Common, Successors = Successors, HoldsArchiving = HoldsArchiving,
+        CommonSettings = OperatorSettings.CommonLines, Successors = Successors, HoldsArchiving = HoldsArchiving,
     };
 
     /// <summary>Starts the server as a standby.</summary>
@@ -137,7 +137,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         PrepareStart(rule, upstream: "");
         File.Delete(paths.InData("standby.signal"));
         Launch([]);
-        var isReady = Postmaster.WaitFor(() => HasEnded || _postmaster.IsReady, context().ActionTimeout) && !HasEnded;
+        var isReady = Postmaster.WaitFor(() => HasEnded || _postmaster.IsReady, getContext().ActionTimeout) && !HasEnded;
         EnsureStandbySignal();
         if (!isReady) throw new IOException($"the server does not start: {_postmaster.LastLogMessage}");
         _raisedLimits = [];
@@ -157,7 +157,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         prepareWal();
         ServerFiles.WriteIfChanged(paths.InData("recovery.signal"), text: "");
         WriteSettings();
-        LaunchClosed(
+        LaunchClosedToClients(
         [
             $"--restore_command={restoreCommand}", $"--recovery_target_timeline={timeline}", "--hot_standby=off",
             .. ServerLimits.GetPreparedTransactionArguments(preparedTransactions, paths),
@@ -167,12 +167,12 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// <summary>
     /// Starts the server as a primary with its real configuration but closed to clients, to verify that it can start.
     /// </summary>
-    public void StartClosed()
+    public void StartClosedToClients()
     {
         PrepareStart(SyncRule.Alone, upstream: "");
         if (OperatorSettings.Error != "")
             throw new IOException($"the configuration does not load: {OperatorSettings.Error}");
-        LaunchClosed();
+        LaunchClosedToClients();
     }
 
     /// <summary>
@@ -229,7 +229,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         File.WriteAllText(paths.InData("promote"), "");
         _postmaster.Signal(sigusr1);
         SqlSession.Ping(_postmaster.Socket, Timeout);
-        if (!Postmaster.WaitFor(HasEndedRecovery, context().ActionTimeout))
+        if (!Postmaster.WaitFor(HasEndedRecovery, getContext().ActionTimeout))
             throw new IOException($"the server does not end its recovery; see {paths.Log}");
         EnsureStandbySignal();
 
@@ -313,20 +313,20 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     /// </summary>
     public bool TryApply()
     {
-        var isNew = _written != DesiredSettings;
+        var haveSettingsChanged = _writtenSettings != DesiredSettings;
         // This has three values: true, false, or null if there is no session to ask.
-        var areSettingsShown = isNew ? false : ShowsSettings();
+        var areSettingsShown = haveSettingsChanged ? false : ShowsSettings();
         // Reload at once if the settings have changed or were lost. Repeat a reload without effect only after a pause.
-        var isReloadDue = isNew || _areSettingsInForce || _sinceReload.Elapsed > ReloadRetryInterval;
+        var isReloadDue = haveSettingsChanged || _areSettingsInForce || _sinceReload.Elapsed > ReloadRetryInterval;
         if (areSettingsShown == false && isReloadDue)
         {
             // Unchanged settings that were in force, and no longer show, have been overridden by somebody else.
-            if (!isNew && _areSettingsInForce) OverrideCount++;
+            if (!haveSettingsChanged && _areSettingsInForce) OverrideCount++;
             WriteSettings();
             _postmaster.Signal(Postmaster.Reload);
             var hasTimedOut = !Postmaster.WaitFor(IsWaitOver, ReloadTimeout);
             // A first reload may just be slow, so only a repeated one counts as ignored.
-            IgnoresReloads = hasTimedOut && !isNew;
+            IgnoresReloads = hasTimedOut && !haveSettingsChanged;
             // An error in the operator's settings makes the server ignore every reload, so look for one.
             if (areSettingsShown != true) OperatorSettings.Check();
         }
@@ -382,7 +382,7 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     }
 
     /// <summary>Starts the server with no client access, no archiving and no subscriptions.</summary>
-    private void LaunchClosed(params string[] arguments)
+    private void LaunchClosedToClients(params string[] arguments)
     {
         File.Delete(paths.InData("standby.signal"));
         File.WriteAllText(paths.InHome("closed.conf"), "local all all reject\n");
@@ -405,19 +405,19 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
     private void WriteSettings()
     {
         var desired = DesiredSettings;
-        if (desired != _written) _stamp = $"{Guid.NewGuid():N}";
-        _written = null;
+        if (desired != _writtenSettings) _stamp = $"{Guid.NewGuid():N}";
+        _writtenSettings = null;
         _areSettingsInForce = false;
         // While the operator's settings have an error, the server reads the last good ones, which were saved.
         if (desired.IncludedFile != OperatorSettings.SavedFile) OperatorSettings.Write();
         desired.Write(paths, _stamp);
-        _written = desired;
+        _writtenSettings = desired;
         _sinceReload.Restart();
     }
 
     /// <summary>Adds the agent's lines to <c>pg_hba.conf</c>, and returns whether the file has changed.</summary>
     private bool WriteHbaRules() =>
-        ServerFiles.Edit(_hbaFile, text => ReplicationLogin.WithRules(text, context(), IsInspected));
+        ServerFiles.Edit(_hbaFile, text => ReplicationLogin.AddHbaRules(text, getContext(), AllowsUpgradeLogins));
 
     /// <summary>Whether a session shows the wanted settings; null if there is no session.</summary>
     private bool? ShowsSettings() => Sessions.TryQuery($"""

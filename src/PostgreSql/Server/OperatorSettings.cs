@@ -5,18 +5,18 @@ namespace Ocf.PostgreSql;
 /// One typo in it makes the server ignore every reload, including the agent's, and fail its next start. So the last
 /// settings that loaded are saved, and used instead until the error is fixed.
 /// </summary>
-internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> options)
+internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> getOptions)
 {
     /// <summary>
     /// The configuration lines that all copies share: the resource parameter <c>settings</c>, and the lines that
     /// archiving with pgBackRest implies. The implied lines come last, so that the line numbers in the server's messages
     /// match those of <c>settings</c>.
     /// </summary>
-    public string Common
+    public string CommonLines
     {
         get
         {
-            var current = options();
+            var current = getOptions();
             var usesPgBackRest = current.Stanza != "";
             if (!usesPgBackRest) return current.Settings;
             string[] implied = ["archive_mode = on", $"archive_command = {ServerSettings.Quote(ArchiveCommand)}"];
@@ -30,10 +30,10 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
 
     public string CommonFile => paths.InHome("settings");
 
-    private string ArchiveCommand => $"{new ArchiveTool(paths, options()).PgBackRestPrefix} archive-push %p";
+    private string ArchiveCommand => $"{new ArchiveTool(paths, getOptions()).PgBackRestPrefix} archive-push %p";
 
     /// <summary>This node's configuration file, or a file that includes both it and the common lines.</summary>
-    private string CurrentFile => Common == "" ? paths.Config : paths.InHome("combined.conf");
+    private string CurrentFile => CommonLines == "" ? paths.Config : paths.InHome("combined.conf");
 
     /// <summary>Why the configuration does not load; empty if it did at the last check.</summary>
     public string Error { get; private set; } = "";
@@ -49,8 +49,8 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> op
     /// <summary>Writes the files that <see cref="UsableFile"/> may name.</summary>
     public void Write()
     {
-        if (Common == "") return;
-        ServerFiles.WriteIfChanged(CommonFile, Common + "\n");
+        if (CommonLines == "") return;
+        ServerFiles.WriteIfChanged(CommonFile, CommonLines + "\n");
         ServerFiles.WriteIfChanged(
             CurrentFile, $"include {ServerSettings.Quote(paths.Config)}\ninclude {ServerSettings.Quote(CommonFile)}\n");
     }

@@ -92,9 +92,9 @@ internal sealed class Postmaster(ServerPaths paths)
     public SafeFileHandle OpenLog()
     {
         // O_WRONLY | O_APPEND
-        const int append = 0x401;
+        const int writeOnlyAppend = 0x401;
         File.AppendAllText(paths.Log, "");
-        return new SafeFileHandle(Libc.Open(paths.Log, append | Libc.CloseOnExec), ownsHandle: true);
+        return new SafeFileHandle(Libc.Open(paths.Log, writeOnlyAppend | Libc.CloseOnExec), ownsHandle: true);
     }
 
     public void Signal(int signal)
@@ -148,7 +148,7 @@ internal sealed class Postmaster(ServerPaths paths)
     public ServerProcess[] FindHungProcesses() => [.. ListProcesses().Where(each => each.IsKilled)];
 
     /// <summary>Whether a server runs that a keeper has started, even if all its files are gone.</summary>
-    public bool IsRunByAgent() => ProcessEntry.ListAll().Exists(each => BelongsToServer(each.Id, byFolder: false));
+    public bool IsRunByAgent() => ProcessEntry.ListAll().Exists(each => BelongsToServer(each.Id, matchesWorkingDirectory: false));
 
     public void RotateLog()
     {
@@ -233,15 +233,15 @@ internal sealed class Postmaster(ServerPaths paths)
     /// Whether the process belongs to this server. Its working directory is normally the data directory; if that is new
     /// or was moved, the configuration file in its arguments identifies it.
     /// </summary>
-    /// <remarks>If <paramref name="byFolder"/> is false, only the configuration file counts.</remarks>
-    private bool BelongsToServer(int process, bool byFolder = true)
+    /// <remarks>If <paramref name="matchesWorkingDirectory"/> is false, only the configuration file counts.</remarks>
+    private bool BelongsToServer(int process, bool matchesWorkingDirectory = true)
     {
         try
         {
             if (Libc.IdentityOf($"/proc/{process}/cwd") is not { } folder) return false;
             var program = Path.GetFileName(new FileInfo($"/proc/{process}/exe").LinkTarget);
             if (program is not ("postgres" or "postgres (deleted)")) return false;
-            if (byFolder && folder == Libc.IdentityOf(paths.Data)) return true;
+            if (matchesWorkingDirectory && folder == Libc.IdentityOf(paths.Data)) return true;
             return File.ReadAllText($"/proc/{process}/cmdline").Contains($"config_file={paths.Home}/");
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)

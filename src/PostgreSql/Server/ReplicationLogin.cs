@@ -26,7 +26,7 @@ internal sealed class ReplicationLogin(string password)
     /// power. Otherwise, when the primary terminates the WAL sender of such a machine to free its replication slot, the
     /// sender would try for 15 minutes to send its last message, and block all checkpoints meanwhile.
     /// </summary>
-    public static string ConnectionTo(CopyNode node, ServerOptions options, ServerPaths paths) =>
+    public static string BuildConnectionString(CopyNode node, ServerOptions options, ServerPaths paths) =>
         $"host={string.Join(',', node.Addresses)} port={options.Port} user={Role} dbname=postgres gssencmode=disable "
         + (options.SslMode == "" ? "" : $"sslmode={options.SslMode} ")
         + (options.RootCertificate is { } file ? $"sslrootcert={ServerSettings.Quote(file)} " : "")
@@ -38,21 +38,21 @@ internal sealed class ReplicationLogin(string password)
     /// Returns <c>pg_hba.conf</c> with the agent's lines added. The first matching line wins, so the agent's lines come
     /// first, then those of the cluster file, then the node's own, and those for clients last.
     /// </summary>
-    /// <param name="rules">The bytes of the file, each as one character.</param>
-    /// <param name="isInspected">Whether <c>pg_upgrade</c> must be able to log in to every database.</param>
-    public static string WithRules(string rules, CopyContext context, bool isInspected = false)
+    /// <param name="hbaText">The bytes of the file, each as one character.</param>
+    /// <param name="allowsUpgradeLogins">Whether <c>pg_upgrade</c> must be able to log in to every database.</param>
+    public static string AddHbaRules(string hbaText, CopyContext context, bool allowsUpgradeLogins = false)
     {
         string[] leadingRules =
         [
-            $"local {(isInspected ? "all" : "postgres")} \"{context.Options.User}\" peer",
-            .. context.Nodes.SelectMany(each => each.Addresses).Select(NetworkOf).Distinct()
+            $"local {(allowsUpgradeLogins ? "all" : "postgres")} \"{context.Options.User}\" peer",
+            .. context.Nodes.SelectMany(each => each.Addresses).Select(FormatHbaAddress).Distinct()
                 .Select(each => $"host replication,postgres {Role} {each} scram-sha-256"),
             $"host replication,all {Role} all reject",
             // Convert the lines to the representation of the file: one character for each byte of UTF-8.
             .. context.Options.HbaRules.Select(line => Encoding.Latin1.GetString(Encoding.UTF8.GetBytes(line))),
         ];
         var nodeRules =
-            rules.TrimEnd('\n').Split('\n').Where(line => !line.EndsWith(LineMarker, StringComparison.Ordinal));
+            hbaText.TrimEnd('\n').Split('\n').Where(line => !line.EndsWith(LineMarker, StringComparison.Ordinal));
         var clientRules = context.Options.Clients.Select(each => $"host all all {each} scram-sha-256{LineMarker}");
         return string.Join('\n', [.. leadingRules.Select(each => each + LineMarker), .. nodeRules, .. clientRules, ""]);
     }
@@ -95,7 +95,7 @@ internal sealed class ReplicationLogin(string password)
     /// Returns the address field for <c>pg_hba.conf</c>. A host name becomes <c>all</c>, because it would make each
     /// login depend on reverse DNS.
     /// </summary>
-    private static string NetworkOf(string address) =>
+    private static string FormatHbaAddress(string address) =>
         IPAddress.TryParse(address, out var parsed) ? $"{parsed}/{parsed.GetAddressBytes().Length * 8}" : "all";
 
     /// <summary>

@@ -10,8 +10,8 @@ namespace Ocf.PostgreSql;
 /// The agent's parameters that concern the server. Each is validated only when it is read, so an invalid one does not
 /// fail a stop that does not need it.
 /// </summary>
-/// <param name="valueOf">Returns the configured text of a parameter, or its default.</param>
-internal sealed partial class ServerOptions(Func<ResourceParameter, string> valueOf)
+/// <param name="getValue">Returns the configured text of a parameter, or its default.</param>
+internal sealed partial class ServerOptions(Func<ResourceParameter, string> getValue)
 {
     private static readonly ResourceParameter
         VersionParameter = new("version", "The major version, if several are installed", Default: ""),
@@ -67,14 +67,14 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
     public string SlotSize =>
         ReadValidated(SlotParameter, SizePattern().IsMatch, "a size in MB, GB or TB, such as 4GB");
 
-    public string[] Clients => Split(ReadValidated(
-        ClientsParameter, text => Split(text).All(each => IPNetwork.TryParse(each, out _)),
+    public string[] Clients => SplitList(ReadValidated(
+        ClientsParameter, text => SplitList(text).All(each => IPNetwork.TryParse(each, out _)),
         "networks with their prefix lengths, such as '10.0.0.0/24 fd00::/64'"));
 
     /// <summary>The folder for the WAL; null if the WAL is in the data directory.</summary>
     public string? Wal => ReadPath(WalParameter);
 
-    public string Settings => valueOf(SettingsParameter);
+    public string Settings => getValue(SettingsParameter);
 
     /// <summary>
     /// The lines for <c>pg_hba.conf</c>. Lines that are continued with a backslash are joined, because the agent
@@ -84,7 +84,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
     {
         get
         {
-            var text = valueOf(HbaRulesParameter).ReplaceLineEndings("\n").Replace("\\\n", "").TrimEnd();
+            var text = getValue(HbaRulesParameter).ReplaceLineEndings("\n").Replace("\\\n", "").TrimEnd();
             return text == "" ? [] : text.Split('\n');
         }
     }
@@ -149,7 +149,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
     private static ResourceParameter CreateReloadable(string name, string description) =>
         new(name, description, Default: "", IsReloadable: true);
 
-    private static string[] Split(string list) => list.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
+    private static string[] SplitList(string list) => list.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns the normalized path; null if the parameter is not set.</summary>
     private string? ReadPath(ResourceParameter parameter)
@@ -164,7 +164,7 @@ internal sealed partial class ServerOptions(Func<ResourceParameter, string> valu
     /// <param name="expectation">Describes the valid values, for the error message.</param>
     private string ReadValidated(ResourceParameter parameter, Func<string, bool> isValid, string expectation)
     {
-        var text = valueOf(parameter);
+        var text = getValue(parameter);
         if (isValid(text)) return text;
         throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' must be {expectation}");
     }

@@ -96,7 +96,7 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     /// <summary>Returns the major version that <c>postgres --version</c> prints; null if it prints none.</summary>
     public static int? QueryProgramVersion(ServerPrograms programs) =>
-        ServerOptions.ParseNumber(MajorVersion().Match(programs.Run("postgres", "--version")[^1]).Groups[1].Value);
+        ServerOptions.ParseNumber(MajorVersionPattern().Match(programs.Run("postgres", "--version")[^1]).Groups[1].Value);
 
     /// <summary>Checks that the programs are installed and have a suitable version.</summary>
     /// <param name="requiredVersion">The required major version; null for any that the agent supports.</param>
@@ -188,9 +188,9 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
     private static string? FindConfigOfLastStart(string data)
     {
         var arguments = ServerFiles.ReadIfAccessible($"{data}/postmaster.opts");
-        var folder = Path.TrimEndingDirectorySeparator(FolderArgument().Match(arguments).Groups[1].Value);
+        var folder = Path.TrimEndingDirectorySeparator(FolderArgumentPattern().Match(arguments).Groups[1].Value);
         // Without a config_file argument, the server has read the file in the folder that -D names.
-        var config = ConfigArgument().Match(arguments) is { Success: true } match
+        var config = ConfigArgumentPattern().Match(arguments) is { Success: true } match
             ? match.Groups[1].Value
             : $"{folder}/postgresql.conf";
         var isGeneratedByAgent = config.Contains(".ocf/");
@@ -237,13 +237,13 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     /// <summary>Captures the 16 of <c>postgres (PostgreSQL) 16.4</c>.</summary>
     [GeneratedRegex(@"\) (\d+)")]
-    private static partial Regex MajorVersion();
+    private static partial Regex MajorVersionPattern();
 
     /// <summary>Captures the folder of <c>"-D" "/path"</c> or <c>"-D/path"</c> in <c>postmaster.opts</c>.</summary>
     [GeneratedRegex("\"-D(?:\" \")?(/[^\"]*)\"")]
-    private static partial Regex FolderArgument();
+    private static partial Regex FolderArgumentPattern();
 
     /// <summary>Captures the path of the <c>config_file</c> argument in <c>postmaster.opts</c>.</summary>
     [GeneratedRegex("\"(?:--|-c)?config[-_]file=(/[^\"]*)\"")]
-    private static partial Regex ConfigArgument();
+    private static partial Regex ConfigArgumentPattern();
 }

@@ -6,10 +6,10 @@ namespace Ocf.PostgreSql;
 /// Holds the keeper's SQL session, and probes whether the server admits new ones. A login blocks while a catalog is
 /// locked, which on a standby may last until its promotion, so the probes run in the background.
 /// </summary>
-/// <param name="open">
+/// <param name="openSession">
 /// Opens a session with the given timeout. If its second argument is true, the session is a WAL sender.
 /// </param>
-internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool, SqlSession> open) : IDisposable
+internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool, SqlSession> openSession) : IDisposable
 {
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(5), RetryInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(3), LoginTimeout = TimeSpan.FromSeconds(10);
@@ -79,12 +79,12 @@ internal sealed class ServerSessions(Postmaster postmaster, Func<TimeSpan, bool,
         try
         {
             const bool asWalSender = false;
-            return open(timeout, asWalSender);
+            return openSession(timeout, asWalSender);
         }
         catch (SqlFault fault) when (fault.IsTooManyConnections)
         {
             const bool asWalSender = true;
-            return open(timeout, asWalSender);
+            return openSession(timeout, asWalSender);
         }
     }
 

@@ -61,7 +61,7 @@ internal sealed partial record ServerSettings(
         "promote_trigger_file", Stamp,
     ];
 
-    /// <summary>The text of <see cref="OperatorSettings.Common"/>, so that a change of it causes a reload.</summary>
+    /// <summary>The text of <see cref="OperatorSettings.CommonLines"/>, so that a change of it causes a reload.</summary>
     public string CommonSettings { get; init; } = "";
 
     /// <summary>
@@ -91,7 +91,7 @@ internal sealed partial record ServerSettings(
 
     /// <summary>The names that the lines of a configuration file set, in lower case.</summary>
     public static IEnumerable<string> ParseSettingNames(string text) =>
-        SettingName().Matches(text).Select(line => line.Groups[1].Value.ToLowerInvariant());
+        SettingNamePattern().Matches(text).Select(line => line.Groups[1].Value.ToLowerInvariant());
 
     public static string GetSlotName(NodeId node) => $"ocf_{node.Index}";
 
@@ -111,8 +111,8 @@ internal sealed partial record ServerSettings(
     /// <summary>Writes the file. It need not be durable, as each start writes it again.</summary>
     public void Write(ServerPaths paths, string stamp)
     {
-        var owned = ListOwnedSettings(paths, stamp);
-        CommentOutOverrides(paths, owned.Select(each => each.Name));
+        var ownedSettings = ListOwnedSettings(paths, stamp);
+        CommentOutOverrides(paths, ownedSettings.Select(each => each.Name));
         // Failover slots exist from PostgreSQL 17 on.
         var failoverSlotLines = Successors is { } nodes && ServerPaths.ReadVersionFile(paths.Data) >= 17
             ? "sync_replication_slots = on\nhot_standby_feedback = on\n"
@@ -124,7 +124,7 @@ internal sealed partial record ServerSettings(
             Defaults,
             failoverSlotLines,
             $"include {Quote(IncludedFile)}",
-            .. owned.Select(each => $"{each.Name} = {Quote(each.Value)}"),
+            .. ownedSettings.Select(each => $"{each.Name} = {Quote(each.Value)}"),
             HoldsArchiving ? "archive_command = ''\narchive_library = ''" : "",
             // Without an upstream, an election may be waiting for the replay, so no query may delay the replay.
             Upstream == "" ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0\n" : "",
@@ -135,7 +135,7 @@ internal sealed partial record ServerSettings(
     /// <summary>Returns the settings that override the operator's, with their values.</summary>
     private List<(string Name, string Value)> ListOwnedSettings(ServerPaths paths, string stamp)
     {
-        List<(string Name, string Value)> owned =
+        List<(string Name, string Value)> ownedSettings =
         [
             ("data_directory", paths.Data), ("port", Port), ("hot_standby", "on"), ("wal_log_hints", "on"),
             ("fsync", "on"), ("full_page_writes", "on"), ("restart_after_crash", "off"),
@@ -144,11 +144,11 @@ internal sealed partial record ServerSettings(
             ("primary_slot_name", GetSlotName(Self)),
             ("synchronous_standby_names", StandbyNames), ("wal_receiver_status_interval", "1s"), (Stamp, stamp),
         ];
-        owned.AddRange(ClearedSettings.Select(name => (name, "")));
+        ownedSettings.AddRange(ClearedSettings.Select(name => (name, "")));
         // PostgreSQL 16 removed this setting.
-        if (ServerPaths.ReadVersionFile(paths.Data) < 16) owned.Add(("promote_trigger_file", ""));
-        if (!MayRecycle) owned.Add(("wal_recycle", "off"));
-        return owned;
+        if (ServerPaths.ReadVersionFile(paths.Data) < 16) ownedSettings.Add(("promote_trigger_file", ""));
+        if (!MayRecycle) ownedSettings.Add(("wal_recycle", "off"));
+        return ownedSettings;
     }
 
     /// <summary>
@@ -157,7 +157,7 @@ internal sealed partial record ServerSettings(
     /// </summary>
     private static void CommentOutOverrides(ServerPaths paths, IEnumerable<string> names)
     {
-        ServerFiles.Edit(paths.AutoConfig, text => SettingName().Replace(text, CommentOutIfOwned));
+        ServerFiles.Edit(paths.AutoConfig, text => SettingNamePattern().Replace(text, CommentOutIfOwned));
 
         string CommentOutIfOwned(Match line) => names.Contains(line.Groups[1].Value, StringComparer.OrdinalIgnoreCase)
             ? $"# Ocf sets this: {line}"
@@ -169,5 +169,5 @@ internal sealed partial record ServerSettings(
 
     /// <summary>Captures the name of the setting at the start of each line.</summary>
     [GeneratedRegex(@"^[ \t]*([\w.]+)", RegexOptions.Multiline)]
-    private static partial Regex SettingName();
+    private static partial Regex SettingNamePattern();
 }

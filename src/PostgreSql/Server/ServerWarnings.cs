@@ -75,9 +75,9 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
             select datname, datcollversion, actual from pg_database, pg_database_collation_actual_version(oid) actual
             where datallowconn and datcollversion <> actual order by 1 limit 1
             """);
-        if (rows is not [[var name, var made, var actual]]) return null;
+        if (rows is not [[var name, var createdVersion, var actual]]) return null;
         return
-            $"the database {name} was made with collation version {made}, and this node has {actual}: reindex it, and "
+            $"the database {name} was made with collation version {createdVersion}, and this node has {actual}: reindex it, and "
             + "run ALTER DATABASE with REFRESH COLLATION VERSION";
     }
 
@@ -111,14 +111,14 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
     /// </summary>
     private string? CheckWalSenders()
     {
-        var needed = 2 * (context.Nodes.Length - 1);
+        var neededSenders = 2 * (context.Nodes.Length - 1);
         var row = query("select current_setting('max_wal_senders'), current_setting('wal_sender_timeout')")[0];
         var maxSenders = row[0];
         var senderTimeout = row[1];
-        if (ServerOptions.ParseNumber(maxSenders) < needed)
-            return $"max_wal_senders is {maxSenders}, too few for the other copies: raise it to {needed}, and restart";
+        if (ServerOptions.ParseNumber(maxSenders) < neededSenders)
+            return $"max_wal_senders is {maxSenders}, too few for the other copies: raise it to {neededSenders}, and restart";
         var isTimeoutDisabled = senderTimeout == "0";
-        return isTimeoutDisabled && context.Settings.Mode == ReplicationMode.Sync && needed > 0
+        return isTimeoutDisabled && context.Settings.Mode == ReplicationMode.Sync && neededSenders > 0
             ? "wal_sender_timeout is 0, so a standby that hangs can hold up all commits: give it a limit"
             : null;
     }

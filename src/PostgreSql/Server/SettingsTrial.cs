@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace Ocf.PostgreSql;
 
 /// <summary>What a <see cref="SettingsTrial"/> starts a server with.</summary>
-/// <param name="Rules">Lines of <c>pg_hba.conf</c>.</param>
-internal sealed record TrialSetup(string Settings, string[] Rules)
+/// <param name="HbaRules">Lines of <c>pg_hba.conf</c>.</param>
+internal sealed record TrialSetup(string Settings, string[] HbaRules)
 {
     /// <summary>The node's own <c>postgresql.conf</c>, which is read before the settings.</summary>
     public string? NodeConfig { get; init; }
@@ -44,19 +44,19 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
         {
             var config = CreateDatabase(trialPaths, setup, folder);
             var serverLog = new List<string>();
-            var server = Background.Run(() => RunServer(trialPaths, config, setup, serverLog));
+            var serverTask = Background.Run(() => RunServer(trialPaths, config, setup, serverLog));
             try
             {
                 var postmaster = new Postmaster(trialPaths);
-                Postmaster.WaitFor(() => server.IsCompleted || postmaster.IsReady, ManagedServer.Timeout);
+                Postmaster.WaitFor(() => serverTask.IsCompleted || postmaster.IsReady, ManagedServer.Timeout);
                 cancellation.ThrowIfCancellationRequested();
-                if (server.IsCompleted) return ExplainStartFailure(serverLog, setup);
+                if (serverTask.IsCompleted) return ExplainStartFailure(serverLog, setup);
                 if (CheckInSession(trialPaths, setup) is { } error) return error;
             }
             finally
             {
                 new Postmaster(trialPaths).Stop(TimeSpan.Zero);
-                Task.WaitAny([server], Postmaster.KillTimeout);
+                Task.WaitAny([serverTask], Postmaster.KillTimeout);
             }
 
             return new MachineLimits(paths, config, name => ReadSetting(trialPaths, config, name)).FindStartObstacle();
@@ -152,7 +152,7 @@ internal sealed partial class SettingsTrial(ServerPaths paths, CancellationToken
     /// </summary>
     private static string? FindInvalidRule(SqlSession session, ServerPaths trialPaths, TrialSetup setup)
     {
-        File.WriteAllLines(trialPaths.InData("pg_hba.conf"), setup.Rules);
+        File.WriteAllLines(trialPaths.InData("pg_hba.conf"), setup.HbaRules);
         if (session.Query(InvalidRuleQuery) is not [[var line, var error]]) return null;
         return setup.ReportsLineNumbers ? $"line {line} of 'pg_hba': {error}" : $"pg_hba.conf: {error}";
     }

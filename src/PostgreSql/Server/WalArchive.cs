@@ -61,13 +61,13 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     private ArchiverStatus? _archiverAtPassStart;
 
     /// <summary>The warning that the last pass has left; null if it had no failure.</summary>
-    private string? _passFault;
+    private string? _passWarning;
 
     /// <summary>The timeline for which this primary has set up <c>Range</c>; zero on a standby.</summary>
-    private int _timeline;
+    private int _rangeTimeline;
 
     /// <summary>The oldest waiting file, and the archiver's failure count when it became the oldest.</summary>
-    private (string? Name, string Failures) _oldest;
+    private (string? Name, string Failures) _oldestWaitingFile;
 
     /// <summary>The number of files that wait for a stuck archiver; see <see cref="ServerFacts.Unarchived"/>.</summary>
     public int UnarchivedCount { get; private set; }
@@ -100,11 +100,11 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         if (isPrimary && reader is not null)
             _readBack.Observe(archiver.Failures, archiver.LastFailed, archiver.LastArchived, archiver.SegmentSize);
         var history = new WalFolder(paths.Wal).ReadHistoryUpTo(new(local.NewestTimeline, ulong.MaxValue));
-        var isNewTimeline = _timeline != local.NewestTimeline;
+        var isNewTimeline = _rangeTimeline != local.NewestTimeline;
         if (!isPrimary || isNewTimeline)
         {
             ResetRange(published, archiver, history, isPrimary);
-            _timeline = isPrimary ? local.NewestTimeline : 0;
+            _rangeTimeline = isPrimary ? local.NewestTimeline : 0;
         }
 
         if (_pass is { IsCompleted: true } finishedPass)
@@ -148,11 +148,11 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         _cancellation?.Cancel();
         _cancellation?.Dispose();
         _cancellation = null;
-        _passFault = null;
+        _passWarning = null;
         _suspectedRefusals.Clear();
         _readBack.ForgetFailures();
         _sinceQueueFilled.Reset();
-        _oldest = default;
+        _oldestWaitingFile = default;
         UnarchivedCount = 0;
     }
 
@@ -172,7 +172,7 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     /// <summary>Returns a warning if files have waited in the agent's queue for too long, and otherwise null.</summary>
     private string? DescribeWaitingFiles() =>
         _sinceQueueFilled.Elapsed > WarningDelay && _queue.Files is [var first, ..]
-            ? _passFault ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
+            ? _passWarning ?? $"WAL waits for the archive, from {first} on: see to the archiving of the primary"
             : null;
 
     private string? DescribeRefusedFile() => ServerFiles.ListEntries(_queue.RefusedFolder) is [var file, ..]
@@ -188,13 +188,13 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
     {
         var ready = _queue.ReadyNames;
         var oldest = ready.Order(StringComparer.Ordinal).FirstOrDefault();
-        if (oldest != _oldest.Name)
+        if (oldest != _oldestWaitingFile.Name)
         {
             _sinceOldestChanged.Restart();
-            _oldest = (oldest, archiver.Failures);
+            _oldestWaitingFile = (oldest, archiver.Failures);
         }
 
-        var hasFailed = archiver.Failures != _oldest.Failures;
+        var hasFailed = archiver.Failures != _oldestWaitingFile.Failures;
         var timeout = hasFailed ? WarningDelay : HangTimeout;
         return _sinceOldestChanged.Elapsed > timeout ? ready.Length : 0;
     }
@@ -220,12 +220,12 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         // Go back until a file is in the published range, or this copy lacks it. In the first case there is no gap.
         var inherited = names.TakeWhile(each => publishedRange.EndsBefore(each) && HasFile(each)).ToList();
         _queue.Inherit(inherited);
-        if (names.ElementAtOrDefault(inherited.Count) is not { } missing || !publishedRange.EndsBefore(missing))
+        if (names.ElementAtOrDefault(inherited.Count) is not { } firstNotInherited || !publishedRange.EndsBefore(firstNotInherited))
             return publishedRange;
 
         // This copy lacks a file that is not archived either, so a new range starts after the gap.
         ServerLog.Write(
-            $"the archive may lack the WAL from {publishedRange.To} to {missing} until a former primary returns");
+            $"the archive may lack the WAL from {publishedRange.To} to {firstNotInherited} until a former primary returns");
         var rangeStart = inherited.LastOrDefault(historyFile);
         return new ArchivedRange(rangeStart, rangeStart, Refused: []);
 
@@ -293,8 +293,8 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         var failed = pass.IsCompletedSuccessfully ? pass.Result : [];
         _pass = null;
         var exception = pass.Exception?.InnerException;
-        if (exception is not null and not OperationCanceledException) _passFault = exception.Message;
-        else _passFault = failed is [var firstFile, ..] ? DescribeFailedFile(firstFile, archiver) : null;
+        if (exception is not null and not OperationCanceledException) _passWarning = exception.Message;
+        else _passWarning = failed is [var firstFile, ..] ? DescribeFailedFile(firstFile, archiver) : null;
         var suspected = failed.Where(_queue.IsInherited).Select(each => Path.GetFileName(each)).ToList();
         // If the server's own archiver has failed too, the archive itself is at fault, and no file is suspected.
         if (canReadArchive || _archiverAtPassStart?.Failures != archiver.Failures) suspected.Clear();

@@ -123,7 +123,7 @@ internal sealed class WalReader(
     /// A WAL receiver writes partial pages, so the last new record may be followed by a stale one with a valid
     /// checksum, from a recycled segment or from this segment before a rewind. Only its back link reveals that.
     /// </summary>
-    private bool RecordEndsAt(ulong record, ulong end) => record < end && ReadRecord(record)?.End == end;
+    private bool RecordEndsAt(ulong recordStart, ulong end) => recordStart < end && ReadRecord(recordStart)?.End == end;
 
     /// <summary>
     /// Reads the record at a position, which may span pages, and verifies its checksum. Returns its start, its back
@@ -176,8 +176,8 @@ internal sealed class WalReader(
         // The lower four bits of the kind are flags.
         var isSegmentSwitch =
             _header[ManagerOffset] == WalRecord.XLogManager && (_header[KindOffset] & 0xf0) == SwitchKind;
-        var unit = isSegmentSwitch ? _segmentSize : Alignment;
-        var alignedEnd = (lsn + unit - 1) / unit * unit;
+        var alignment = isSegmentSwitch ? _segmentSize : Alignment;
+        var alignedEnd = (lsn + alignment - 1) / alignment * alignment;
         return (start, BitConverter.ToUInt64(_header, PreviousOffset), alignedEnd);
     }
 

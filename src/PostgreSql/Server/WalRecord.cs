@@ -5,13 +5,13 @@ namespace Ocf.PostgreSql;
 
 /// <summary>A WAL record, with decoders for the contents that a restore needs to find its stopping point.</summary>
 /// <param name="End">Where the next record may begin, on the timeline of this one.</param>
-/// <param name="Manager">The id of its resource manager.</param>
+/// <param name="ResourceManagerId">The id of its resource manager.</param>
 /// <param name="Info">The flags. The upper four bits give the record's type within its resource manager.</param>
 /// <param name="Body">
 /// What follows the header, for the resource managers that matter here. The reader reuses this memory.
 /// </param>
 internal readonly record struct WalRecord(
-    ulong Start, WalPosition End, uint Transaction, byte Manager, byte Info, ReadOnlyMemory<byte> Body)
+    ulong Start, WalPosition End, uint Transaction, byte ResourceManagerId, byte Info, ReadOnlyMemory<byte> Body)
 {
     public const byte XLogManager = 0, TransactionManager = 1, TablespaceManager = 5;
 
@@ -41,7 +41,7 @@ internal readonly record struct WalRecord(
     /// <summary>
     /// The folder of the tablespace that this record creates; null for other records. In the data it follows the OID.
     /// </summary>
-    public string? CreatedTablespace => Manager == TablespaceManager && (Info & TypeMask) == CreateTablespace
+    public string? CreatedTablespace => ResourceManagerId == TablespaceManager && (Info & TypeMask) == CreateTablespace
         ? Encoding.UTF8.GetString(Data[sizeof(uint)..]).Split('\0')[0]
         : null;
 
@@ -62,9 +62,9 @@ internal readonly record struct WalRecord(
     public string? RestorePointName =>
         XLogOperation == RestorePoint ? Encoding.UTF8.GetString(Data[sizeof(long)..]).Split('\0')[0] : null;
 
-    private int? XLogOperation => Manager == XLogManager ? Info & TypeMask : null;
+    private int? XLogOperation => ResourceManagerId == XLogManager ? Info & TypeMask : null;
 
-    private int? TransactionOperation => Manager == TransactionManager ? Info & TransactionTypeMask : null;
+    private int? TransactionOperation => ResourceManagerId == TransactionManager ? Info & TransactionTypeMask : null;
 
     /// <summary>
     /// The record's main data. The records decoded here refer to no data block, so only a few short headers precede it.
@@ -74,15 +74,15 @@ internal readonly record struct WalRecord(
         get
         {
             // Each header starts with an id byte. The last header holds the data's length, in one or four bytes.
-            const byte topLevelTransaction = 252, origin = 253, longData = 254;
+            const byte topLevelTransactionHeaderId = 252, originHeaderId = 253, longDataHeaderId = 254;
             var body = Body.Span;
-            while (body[0] is topLevelTransaction or origin)
+            while (body[0] is topLevelTransactionHeaderId or originHeaderId)
             {
-                var valueBytes = body[0] == origin ? sizeof(ushort) : sizeof(uint);
+                var valueBytes = body[0] == originHeaderId ? sizeof(ushort) : sizeof(uint);
                 body = body[(1 + valueBytes)..];
             }
 
-            var lengthBytes = body[0] == longData ? sizeof(uint) : sizeof(byte);
+            var lengthBytes = body[0] == longDataHeaderId ? sizeof(uint) : sizeof(byte);
             return body[(1 + lengthBytes)..];
         }
     }

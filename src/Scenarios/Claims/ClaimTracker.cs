@@ -32,10 +32,10 @@ internal abstract class ClaimTracker(Scenario scenario, Claim claim)
     protected void Fail(TimeSpan at, FailureKind kind, string explanation) =>
         Failure = new ClaimResult(claim, Verdict.Failed, kind, at, explanation, Seen: false);
 
-    protected ClaimResult HeldResult(TimeSpan at, string explanation, bool seen = true) =>
+    protected ClaimResult CreateHeldResult(TimeSpan at, string explanation, bool seen = true) =>
         new(claim, Verdict.Held, Kind: null, at, explanation, seen);
 
-    protected ClaimResult UndecidedResult(TimeSpan at, string explanation) =>
+    protected ClaimResult CreateUndecidedResult(TimeSpan at, string explanation) =>
         new(claim, Verdict.Undecided, Kind: null, at, explanation, Seen: false);
 
     /// <summary>Formats a time for a message, rounded down to milliseconds.</summary>

@@ -25,14 +25,14 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     private bool _isFulfilled;
 
     // The condition's values when it was last not true, and their digest, which avoids formatting them again.
-    private string _lastValues = "nothing was observed";
+    private string _lastUntrueValues = "nothing was observed";
     private ulong? _lastDigest;
 
     // Whether the condition could not be evaluated in the last observation.
     private bool _isUnknown;
 
     // The condition's values at a deadline at which it could not be evaluated; empty if there was no such deadline.
-    private string _unknownValues = "";
+    private string _valuesAtUnknownDeadline = "";
 
     // Whether the condition was not true in some observation since _openSince.
     private bool _wasEverUntrue;
@@ -45,7 +45,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         get
         {
             if (Failure is not null) return true;
-            var hasClosedObligation = _isFulfilled || _unknownValues != "";
+            var hasClosedObligation = _isFulfilled || _valuesAtUnknownDeadline != "";
             return hasClosedObligation && _openSince is null;
         }
     }
@@ -56,7 +56,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         {
             if (Failure is not null || _openSince is not { } openedAt) return null;
             if (_trueSince is not { } trueSince) return openedAt + Claim.Within;
-            var holdStart = Later(trueSince, openedAt);
+            var holdStart = Max(trueSince, openedAt);
             return holdStart + Claim.Hold;
         }
     }
@@ -102,33 +102,33 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
 
         _trueSince ??= now;
         // If the condition became true too late, report the values from when it was last not true.
-        if (Later(_trueSince.Value, openedAt) > deadline) HandleMissedDeadline(deadline, _lastValues);
+        if (Max(_trueSince.Value, openedAt) > deadline) HandleMissedDeadline(deadline, _lastUntrueValues);
         else TryFulfill(_trueSince.Value, openedAt, now);
     }
 
     public override ClaimResult Finish(TimeSpan now)
     {
-        if (_unknownValues != "") return UndecidedResult(now, $"not known in this world: {_unknownValues}");
+        if (_valuesAtUnknownDeadline != "") return CreateUndecidedResult(now, $"not known in this world: {_valuesAtUnknownDeadline}");
         if (_openSince is not { } openedAt)
         {
             return _isFulfilled
-                ? HeldResult(_fulfilledAt, $"true {FormatTime(_fulfilledAt)} after the start")
-                : UndecidedResult(now, $"{DescribeStep(Claim.After)}, after which it is due, never ran");
+                ? CreateHeldResult(_fulfilledAt, $"true {FormatTime(_fulfilledAt)} after the start")
+                : CreateUndecidedResult(now, $"{DescribeStep(Claim.After)}, after which it is due, never ran");
         }
 
         if (_trueSince is { } trueSince && TryFulfill(trueSince, openedAt, now))
-            return HeldResult(_fulfilledAt, $"true {FormatTime(_fulfilledAt)} after the start");
+            return CreateHeldResult(_fulfilledAt, $"true {FormatTime(_fulfilledAt)} after the start");
         var deadline = openedAt + Claim.Within;
         if (_trueSince is null && now >= deadline)
         {
-            HandleMissedDeadline(deadline, _lastValues);
-            return Failure ?? UndecidedResult(now, $"not known in this world: {_unknownValues}");
+            HandleMissedDeadline(deadline, _lastUntrueValues);
+            return Failure ?? CreateUndecidedResult(now, $"not known in this world: {_valuesAtUnknownDeadline}");
         }
 
-        return UndecidedResult(
+        return CreateUndecidedResult(
             now,
             _trueSince is null
-                ? $"the run ended {FormatTime(deadline - now)} before its deadline; {_lastValues}"
+                ? $"the run ended {FormatTime(deadline - now)} before its deadline; {_lastUntrueValues}"
                 : $"the run ended before it had been true for {TimeText.Write(Claim.Hold)}");
     }
 
@@ -147,7 +147,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
 
         var digest = Claim.That.HashExplanation(facts);
         if (digest == _lastDigest) return;
-        _lastValues = Claim.That.Explain(facts);
+        _lastUntrueValues = Claim.That.Explain(facts);
         _lastDigest = digest;
     }
 
@@ -157,7 +157,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     /// </summary>
     private bool TryFulfill(TimeSpan trueSince, TimeSpan openedAt, TimeSpan now)
     {
-        var holdStart = Later(trueSince, openedAt);
+        var holdStart = Max(trueSince, openedAt);
         if (now - holdStart < Claim.Hold) return false;
         _isFulfilled = true;
         _fulfilledAt = holdStart;
@@ -174,7 +174,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     {
         if (_isUnknown)
         {
-            _unknownValues = values;
+            _valuesAtUnknownDeadline = values;
             _openSince = null;
             return;
         }
@@ -190,5 +190,5 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         Fail(at, FailureKind.Liveness, at < deadline ? $"{holdMessage}; still {deadlineMessage}" : holdMessage);
     }
 
-    private static TimeSpan Later(TimeSpan left, TimeSpan right) => left > right ? left : right;
+    private static TimeSpan Max(TimeSpan left, TimeSpan right) => left > right ? left : right;
 }

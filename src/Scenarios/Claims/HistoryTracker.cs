@@ -28,14 +28,14 @@ internal sealed class HistoryTracker(Scenario scenario, Claim claim, ClaimJudge 
     {
         var history = judge.Histories.FirstOrDefault(each => each.Workload == _workload)?.History;
         var answeredCount = history?.Operations.Count(operation => operation.IsOk) ?? 0;
-        if (history is null || answeredCount == 0) return UndecidedResult(now, "no operation was ever answered");
+        if (history is null || answeredCount == 0) return CreateUndecidedResult(now, "no operation was ever answered");
         // Worst is the most serious problem that the checker has found; null if the history is linearizable.
-        var worst = new LinearizabilityChecker(RegisterModel.Kind).Check(history).Worst;
-        if (worst is null)
-            return HeldResult(now, $"{answeredCount} of {history.Operations.Count} operations were answered");
-        if (worst.Verdict == Verdict.Undecided) return UndecidedResult(now, worst.Explanation);
+        var worstProblem = new LinearizabilityChecker(RegisterModel.Kind).Check(history).Worst;
+        if (worstProblem is null)
+            return CreateHeldResult(now, $"{answeredCount} of {history.Operations.Count} operations were answered");
+        if (worstProblem.Verdict == Verdict.Undecided) return CreateUndecidedResult(now, worstProblem.Explanation);
         // Date the failure at the completion of the operation that cannot be linearized (Misfit), in nanoseconds.
-        var at = new TimeSpan((worst.Misfit?.Completion?.Time ?? 0) / TimeSpan.NanosecondsPerTick);
-        return new ClaimResult(Claim, Verdict.Failed, FailureKind.Safety, at, worst.Explanation, Seen: false);
+        var at = new TimeSpan((worstProblem.Misfit?.Completion?.Time ?? 0) / TimeSpan.NanosecondsPerTick);
+        return new ClaimResult(Claim, Verdict.Failed, FailureKind.Safety, at, worstProblem.Explanation, Seen: false);
     }
 }

@@ -17,7 +17,7 @@ public sealed record LimitResult(
 /// </summary>
 public sealed class LimitJudge(Scenario scenario)
 {
-    private readonly Dictionary<string, Measured> _metrics = scenario.Expect.Limits
+    private readonly Dictionary<string, Measured> _samplesByMetric = scenario.Expect.Limits
         .Select(limit => limit.Metric).Distinct().ToDictionary(metric => metric, _ => new Measured());
 
     /// <summary>Judges a single run.</summary>
@@ -64,7 +64,7 @@ public sealed class LimitJudge(Scenario scenario)
     /// <param name="values">For each metric, one value per measurement, in microseconds or as a count.</param>
     public void Add(ulong seed, IReadOnlyDictionary<string, IReadOnlyList<long>> values)
     {
-        foreach (var (metric, samples) in _metrics)
+        foreach (var (metric, samples) in _samplesByMetric)
             if (values.TryGetValue(metric, out var runValues))
                 samples.Add(seed, runValues);
     }
@@ -75,7 +75,7 @@ public sealed class LimitJudge(Scenario scenario)
         var results = new List<LimitResult>();
         foreach (var limit in scenario.Expect.Limits)
         {
-            var samples = _metrics[limit.Metric];
+            var samples = _samplesByMetric[limit.Metric];
             long[] sorted = [.. samples.Values.Order()];
             var metric = scenario.Testbed.FindMetric(limit.Metric);
             foreach (var bound in limit.Bounds)

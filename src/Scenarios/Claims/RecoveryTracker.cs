@@ -67,15 +67,15 @@ internal sealed class RecoveryTracker(Scenario scenario, Claim claim) : ClaimTra
     public override ClaimResult Finish(TimeSpan now)
     {
         if (_deadline is not { } deadline)
-            return UndecidedResult(now, $"{DescribeStart()}, after which it is due, never ran");
+            return CreateUndecidedResult(now, $"{DescribeStart()}, after which it is due, never ran");
         if (!_hasReachedDeadline)
         {
             var ended = _isWindowClosed ? "its window closed" : "the run ended";
-            return UndecidedResult(now, $"{ended} before its deadline at {FormatTime(deadline)}");
+            return CreateUndecidedResult(now, $"{ended} before its deadline at {FormatTime(deadline)}");
         }
 
-        if (_unknownValues is not null) return UndecidedResult(now, $"not known in this world: {_unknownValues}");
-        return HeldResult(deadline, $"true from {FormatTime(deadline)} to {FormatTime(_lastObserved)}");
+        if (_unknownValues is not null) return CreateUndecidedResult(now, $"not known in this world: {_unknownValues}");
+        return CreateHeldResult(deadline, $"true from {FormatTime(deadline)} to {FormatTime(_lastObserved)}");
     }
 
     private string DescribeFailure()

@@ -113,13 +113,13 @@ internal sealed class WindowTracker : ClaimTracker
 
     public override ClaimResult Finish(TimeSpan now)
     {
-        if (!_wasOpen) return UndecidedResult(now, ExplainUnopenedWindow());
+        if (!_wasOpen) return CreateUndecidedResult(now, ExplainUnopenedWindow());
         if (_unknownValues != "" && _seenAt is null)
-            return UndecidedResult(now, $"not known in this world: {_unknownValues}");
-        if (Claim.Kind != ClaimKind.Sometimes) return HeldResult(now, DescribeCoverage());
+            return CreateUndecidedResult(now, $"not known in this world: {_unknownValues}");
+        if (Claim.Kind != ClaimKind.Sometimes) return CreateHeldResult(now, DescribeCoverage());
         return _seenAt is { } at
-            ? HeldResult(at, $"seen: {_seenValues}")
-            : UndecidedResult(now, $"not seen in this run; {DescribeCoverage()}");
+            ? CreateHeldResult(at, $"seen: {_seenValues}")
+            : CreateUndecidedResult(now, $"not seen in this run; {DescribeCoverage()}");
     }
 
     private string DescribeCoverage()

@@ -108,12 +108,12 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
         /// </summary>
         private SayInGroup NextPart()
         {
-            var (message, partIndex) = Math.DivRem(_sentPartCount, LongMessageChecker.PartsPerMessage);
+            var (messageIndex, partIndex) = Math.DivRem(_sentPartCount, LongMessageChecker.PartsPerMessage);
             _sentPartCount++;
             // Every second long message needs quorum, and every second of those is sent as a safe message too.
             return new SayInGroup(
-                _group, JoinCall, [LongMessageChecker.CreatePart(-1 - message, partIndex)], IsSafe: message % 4 == 2,
-                IsPart: partIndex < LongMessageChecker.PartsPerMessage - 1, NeedsQuorum: message % 2 == 0);
+                _group, JoinCall, [LongMessageChecker.CreatePart(-1 - messageIndex, partIndex)], IsSafe: messageIndex % 4 == 2,
+                IsPart: partIndex < LongMessageChecker.PartsPerMessage - 1, NeedsQuorum: messageIndex % 2 == 0);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)

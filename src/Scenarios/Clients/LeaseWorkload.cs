@@ -18,13 +18,13 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
 
     protected override void StartClient(NodeId node, RandomSource random)
     {
-        var rules = new LeaseTerms(
+        var terms = new LeaseTerms(
             $"{Id}/{random.Below(KeyCount)}", TimeSpan.FromMilliseconds(random.OneOf(400, 1000, 2000)));
-        new Candidate(this, node, random, rules).Begin();
+        new Candidate(this, node, random, terms).Begin();
     }
 
     /// <summary>One candidate in an election. It is driven by callbacks, which do nothing once it has ended.</summary>
-    private sealed class Candidate(LeaseWorkload workload, NodeId node, RandomSource random, LeaseTerms rules) : IClient
+    private sealed class Candidate(LeaseWorkload workload, NodeId node, RandomSource random, LeaseTerms terms) : IClient
     {
         private const ulong CandidacyCall = 1;
 
@@ -40,8 +40,8 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
         public void Begin()
         {
             _link = _stage.Connect(node, this);
-            _link.Send(CandidacyCall, rules.Candidacy(""));
-            Schedule(rules.BetweenLooks.Ticks, PollLeader);
+            _link.Send(CandidacyCall, terms.Candidacy(""));
+            Schedule(terms.BetweenLooks.Ticks, PollLeader);
         }
 
         public void OnAnswer(ClientAnswer answer, bool isLast)
@@ -71,13 +71,13 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
         {
             var isElected = _token > 0;
             if (isElected) return;
-            ReadEntry(rules.LeadKey, lead => ReadEntry(rules.RenewalKey, renewal =>
+            ReadEntry(terms.LeadKey, leadEntry => ReadEntry(terms.RenewalKey, renewalEntry =>
             {
                 // Look returns the change that removes the leader if neither entry has changed for a whole lease.
-                var removal = rules.Look(lead.Value ?? "", lead.Changed, renewal.Changed, new TimeSpan(_stage.Now));
+                var removal = terms.Look(leadEntry.Value ?? "", leadEntry.Changed, renewalEntry.Changed, new TimeSpan(_stage.Now));
                 if (removal is not null && _token == 0)
-                    ApplyChange(removal, _ => Schedule(rules.BetweenLooks.Ticks, PollLeader));
-                else Schedule(rules.BetweenLooks.Ticks, PollLeader);
+                    ApplyChange(removal, _ => Schedule(terms.BetweenLooks.Ticks, PollLeader));
+                else Schedule(terms.BetweenLooks.Ticks, PollLeader);
             }));
         }
 
@@ -88,18 +88,18 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             _remainingRenewals--;
             if (hasRenewalsLeft)
             {
-                var leaseEnd = _stage.Now + rules.Validity.Ticks;
-                ApplyChange(rules.Renewal(_token), isDone => OnRenewed(isDone && _stage.Now < leaseEnd ? leaseEnd : 0));
+                var leaseEnd = _stage.Now + terms.Validity.Ticks;
+                ApplyChange(terms.Renewal(_token), isDone => OnRenewed(isDone && _stage.Now < leaseEnd ? leaseEnd : 0));
             }
             else if (random.CoinFlip())
             {
                 StopLeading();
-                ApplyChange(rules.Resignation(_token), _ => OnEnded());
+                ApplyChange(terms.Resignation(_token), _ => OnEnded());
             }
             else
             {
                 // The leader hangs until long after its lease has expired.
-                Schedule(4 * rules.Validity.Ticks, OnEnded);
+                Schedule(4 * terms.Validity.Ticks, OnEnded);
             }
         }
 
@@ -118,10 +118,10 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
                 return;
             }
 
-            Schedule(rules.BetweenRenewals.Ticks, Renew);
+            Schedule(terms.BetweenRenewals.Ticks, Renew);
             if (!isRenewed) return;
             // The first renewal makes this candidate the leader, which is recorded for the invariant checkers.
-            if (!isLeading) _stage.HoldersOf(rules.LeadKey).Add(new EntryHolder(node, _token));
+            if (!isLeading) _stage.HoldersOf(terms.LeadKey).Add(new EntryHolder(node, _token));
             _leaseEnd = leaseEnd;
             // Stop leading when the lease expires, unless a later renewal has extended it.
             Schedule(leaseEnd - _stage.Now, () =>
@@ -132,7 +132,7 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
 
         private void StopLeading()
         {
-            if (_leaseEnd > 0) _stage.HoldersOf(rules.LeadKey).Remove(new EntryHolder(node, _token));
+            if (_leaseEnd > 0) _stage.HoldersOf(terms.LeadKey).Remove(new EntryHolder(node, _token));
             _leaseEnd = 0;
             _remainingRenewals = 0;
         }

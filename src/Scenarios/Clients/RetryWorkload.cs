@@ -52,7 +52,7 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
                     _timeout,
                     Session: session)),
         };
-        var retry = new ChangeRetry(_idleSessions.TryPop(out var idle) ? idle : null);
+        var retry = new ChangeRetry(_idleSessions.TryPop(out var idleSession) ? idleSession : null);
         new Client(this, random, retry, change.Key, change.Request).OnWake();
     }
 
@@ -119,7 +119,7 @@ internal sealed class RetryWorkload(IClientEnvironment stage, Workload workload)
             var changed = isAnswerLost ? null : answer as StateChanged;
             if (changed is not null) workload.Stage.RecordExchange(node, new ProgramTalked(retry, changed));
             _result = retry.OnAttempt(changed?.Result);
-            if (retry.Idle is { } idle) workload._idleSessions.Push(idle);
+            if (retry.Idle is { } idleSession) workload._idleSessions.Push(idleSession);
             workload.WakeAfterThinkTime(this, random);
         });
 

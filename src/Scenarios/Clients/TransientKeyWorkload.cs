@@ -57,25 +57,25 @@ internal sealed class TransientKeyWorkload(IClientEnvironment stage, Workload wo
     private sealed class ExpiryClient(ClientWorkload workload, NodeId node, RandomSource random, string key)
         : CheckedClient(workload, node, random)
     {
-        private bool _isWritten;
+        private bool _hasJustWritten;
 
         protected override void OnTurn()
         {
-            if (_isWritten)
+            if (_hasJustWritten)
             {
                 if (RandomSource.Below(2) == 0) Send(CreateExpiringWrite(key, RandomSource));
                 else Send(CreateRead(key, isWatch: true));
             }
 
-            _isWritten = false;
+            _hasJustWritten = false;
         }
 
         protected override void Receive(ClientAnswer answer)
         {
-            _isWritten = answer is StateChanged { Result.Outcome: StateOutcome.Done };
+            _hasJustWritten = answer is StateChanged { Result.Outcome: StateOutcome.Done };
             // While the watched entry exists, the cluster still has to report its removal.
             IsWaiting = answer is StateTold { Entries.Count: > 0 };
-            if (!_isWritten && !IsWaiting) OnEnded();
+            if (!_hasJustWritten && !IsWaiting) OnEnded();
         }
     }
 }

@@ -73,7 +73,7 @@ internal sealed class AdvancedObjectGenerator
 
     private YamlMapping AddProperties(YamlMapping cluster)
     {
-        (string Key, int OneIn, string[] Values)[] all =
+        (string Key, int OneIn, string[] Values)[] candidateProperties =
         [
             ("no-quorum-policy", 6, ["demote"]),
             ("placement-strategy", 8, ["utilization", "balanced", "minimal"]),
@@ -84,7 +84,7 @@ internal sealed class AdvancedObjectGenerator
             ("node-action-limit", 6, ["1", "2"]),
             ("migration-limit", 6, ["1"]),
         ];
-        foreach (var (key, oneIn, values) in all)
+        foreach (var (key, oneIn, values) in candidateProperties)
             if (OneIn(oneIn))
                 cluster = cluster.Put("properties", key, _random.OneOf<string>(values));
         return cluster;

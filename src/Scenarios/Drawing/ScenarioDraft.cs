@@ -85,8 +85,8 @@ internal sealed class ScenarioDraft
 
     public bool Has(Feature feature) => _features.Contains(feature);
 
-    public bool ExpectsInvariant(string word) =>
-        GetSection(File, "expect").ItemsOf("invariants").OfType<YamlScalar>().Any(each => each.Value == word);
+    public bool ExpectsInvariant(string invariantName) =>
+        GetSection(File, "expect").ItemsOf("invariants").OfType<YamlScalar>().Any(each => each.Value == invariantName);
 
     public bool HasResource(string id) =>
         Cluster.ItemsOf("resources").OfType<YamlMapping>().Any(each => each.TextOf("id") == id);

@@ -30,7 +30,7 @@ internal static class BeforeLevel3Exemption
     /// Excuses, for invariant S15 (no-forbidden-start), a start that relies on a transient attribute which a reboot has
     /// ended.
     /// </summary>
-    public static bool ExcusesStart(ITruth truth, ActionRequest order, Prohibition prohibition) =>
-        prohibition.FollowsFromBoot && truth.ViewOf(order.From) is { Level: < FeatureLevel.CatchUpMarkers }
+    public static bool ExcusesStart(ITruth truth, ActionRequest request, Prohibition prohibition) =>
+        prohibition.FollowsFromBoot && truth.ViewOf(request.From) is { Level: < FeatureLevel.CatchUpMarkers }
         && truth.Exempts(Definition);
 }

@@ -16,7 +16,7 @@ internal static class DegradedMemberExemption
         + "would have let the peer win.");
 
     /// <summary>Excuses the fencing of a target that had no fault, if too few other nodes were running.</summary>
-    public static bool ExcusesMinority(IExactTruth truth, NodeId target, long decidedAt) =>
+    public static bool ExcusesFencingAfterMinority(IExactTruth truth, NodeId target, long decidedAt) =>
         !truth.HadLastedLongEnough(truth.WellSince(target), decidedAt) && truth.Exempts(Definition);
 
     /// <summary>
@@ -26,13 +26,13 @@ internal static class DegradedMemberExemption
     public static bool ExcusesAbsence(IExactTruth truth, FencingEntry request, long decidedAt)
     {
         // The view has formed after this time, so a member that has had no fault since then cannot be to blame.
-        var formedAt = decidedAt - 2 * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
+        var earliestFormationTime = decidedAt - 2 * (truth.Cluster.Timing.Token + truth.Cluster.Timing.Consensus).Ticks;
         var viewNodes = truth.ViewOf(request.By)?.Nodes ?? NodeSet.Empty;
         var degraded = (viewNodes + request.By).Where(member => !WasHealthyThroughout(member));
         return !viewNodes.Contains(request.Target) && !degraded.IsEmpty && truth.Exempts(Definition);
 
         // SoundSince is null while the member has a fault, which makes the comparison false.
-        bool WasHealthyThroughout(NodeId member) => truth.SoundSince(member) < formedAt;
+        bool WasHealthyThroughout(NodeId member) => truth.SoundSince(member) < earliestFormationTime;
     }
 
     /// <summary>

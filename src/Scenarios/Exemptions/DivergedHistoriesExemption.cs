@@ -19,7 +19,7 @@ internal static class DivergedHistoriesExemption
         if (truth is not IServiceTruth exact) return false;
         var mayHaveDiverged =
             truth.Exemptions.Quorums.WasRecovered
-                || (truth.Exemptions.Copies.IsDamaged && !exact.ReplacedDisks.IsEmpty);
+                || (truth.Exemptions.ReplicaLag.IsDamaged && !exact.ReplacedDisks.IsEmpty);
         return mayHaveDiverged && exact.NeedsOperatorToChooseHistory;
     }
 

@@ -21,7 +21,7 @@ internal static class EmptyDisksExemption
 
     /// <summary>Excuses a core that has formed one view but has no quorum.</summary>
     public static bool Excuses(ITruth truth, NodeSet core) =>
-        (LacksQuorumWithoutEmptyDisks(truth, core, core) || NeedsFirstJoin(truth, core)) && truth.Exempts(Definition);
+        (LacksQuorumFromNodesWithData(truth, core, core) || NeedsFirstJoin(truth, core)) && truth.Exempts(Definition);
 
     /// <summary>Excuses a core that has not formed one view.</summary>
     public static bool ExcusesAbsence(ITruth truth, NodeSet core, NodeSet degraded) =>
@@ -32,7 +32,7 @@ internal static class EmptyDisksExemption
     /// their disks are counted. A node that has lost its disk has forgotten its promises. Its vote does not count until
     /// a majority of the other nodes has told it of them.
     /// </summary>
-    private static bool LacksQuorumWithoutEmptyDisks(ITruth truth, NodeSet core, NodeSet joined)
+    private static bool LacksQuorumFromNodesWithData(ITruth truth, NodeSet core, NodeSet joined)
     {
         var nodesWithData = NodeSet.Empty;
         foreach (var node in core)
@@ -83,7 +83,7 @@ internal static class EmptyDisksExemption
         var voting = joined - core.Where(node => IsNewcomerCatchingUp(truth, node));
         if (joined.IsEmpty || voting == core) return false;
         var areAllNodesPresent = core == truth.Cluster.MemberNodes - truth.RemovedNodes;
-        return !areAllNodesPresent && LacksQuorumWithoutEmptyDisks(truth, core, voting);
+        return !areAllNodesPresent && LacksQuorumFromNodesWithData(truth, core, voting);
     }
 
     /// <summary>
@@ -98,5 +98,5 @@ internal static class EmptyDisksExemption
     private static bool IsNewcomerCatchingUp(ITruth truth, NodeId node) =>
         truth.ViewOf(node) is { Level: >= FeatureLevel.Identity } view
         && view.Newcomers.Contains(node)
-        && truth.Exemptions.Copies.MayBeBehind(node);
+        && truth.Exemptions.ReplicaLag.MayBeBehind(node);
 }

@@ -18,7 +18,7 @@ internal static class FoundedAnewExemption
     /// </summary>
     public static Excuse AfterNewDisks => new(
         Definition.Reason,
-        verb => verb is DiskFault { ChangesDisk: true },
+        verb => verb is DiskFault { IsDiskReplacement: true },
         invariant => UndetectableFaults.DependsOnReplicatedState(invariant) || invariant.Id is "L1" or "L2")
     {
         Name = Definition.Name,

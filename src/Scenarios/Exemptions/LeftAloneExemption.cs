@@ -37,22 +37,22 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
     /// <paramref name="node"/>.
     /// </summary>
     /// <param name="files">The configurations that some node may still have.</param>
-    public bool Excuses(StartedAction begun, InRole other, NodeId node, IEnumerable<ClusterConfiguration> files)
+    public bool Excuses(StartedAction startedAction, ResourceInRole other, NodeId node, IEnumerable<ClusterConfiguration> files)
     {
         var cluster = truth.Cluster;
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[other.Resource].Id)];
         // A member of a group cannot stop before a later one whose stop has failed.
         var hasFailed = truth.Resource(other.Resource).HasFailedIn(node, truth.LifeOf(node))
             || group.Members.Any(each => each.Index > other.Resource && truth.MayBeStuck(each.Index, node));
-        var isStopOrDemotion = begun.Action is AgentAction.Stop or AgentAction.Demote;
+        var isStopOrDemotion = startedAction.Action is AgentAction.Stop or AgentAction.Demote;
         // A failure of the other resource is usually an excuse. The exception: the other resource is unpromoted, and
         // the action stops or demotes its prerequisite on the same node. Even then it is an excuse if the cluster has
         // arbitrated tickets, because the end of a ticket's lease may have forced the action.
-        var removesLocalPrerequisite = isStopOrDemotion && node == begun.Node && !other.IsPromoted;
+        var removesLocalPrerequisite = isStopOrDemotion && node == startedAction.Node && !other.IsPromoted;
         var doesFailureExcuse = !removesLocalPrerequisite || cluster.ArbitratedTickets.Count > 0;
         var isLeftAlone =
             truth.MayBeUnmanagedOn(group.Index, node) || files.Any(file => file.Properties.MaintenanceMode)
-            || IsFrozen(group) || (hasFailed && doesFailureExcuse);
+            || IsFrozenByTicket(group) || (hasFailed && doesFailureExcuse);
         return isLeftAlone && truth.Exempts(Definition);
     }
 
@@ -70,7 +70,7 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
     }
 
     /// <summary>Whether a ticket with <c>loss-policy: freeze</c> is missing, or was so for a recent plan.</summary>
-    private bool IsFrozen(ResourceGroup group) => truth.Cluster.Tickets.Any(each =>
+    private bool IsFrozenByTicket(ResourceGroup group) => truth.Cluster.Tickets.Any(each =>
         each.LossPolicy == "freeze" && group.Has(each.Resource)
         && _ticketMissedAt.TryGetValue(each.Ticket, out var missedAt) && truth.Exemptions.Settling.IsRecent(missedAt));
 }

@@ -31,14 +31,14 @@ internal static class NoDeciderExemption
         // must commit, unless only an absent node may have the last commits.
         var history = truth.Exemptions;
         var isQuorateByOtherRule = history.Quorums.ExpectedWinners is { MayBeTwoNode: false };
-        return isQuorateByOtherRule && !history.Copies.MayWaitForAbsentNode(truth, node);
+        return isQuorateByOtherRule && !history.ReplicaLag.MayWaitForAbsentNode(truth, node);
     }
 
     /// <summary>Returns whether the node must be able to commit the outcome of a prepared transaction.</summary>
     private static bool CanDecideTransaction(IExactTruth truth, NodeId node)
     {
         if (!truth.IsWell(node) || !truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
-        if (truth.Exemptions.Copies.MayWaitForAbsentNode(truth, node)) return false;
+        if (truth.Exemptions.ReplicaLag.MayWaitForAbsentNode(truth, node)) return false;
         if (!truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster)) return true;
 
         // The cluster may be a pair. If the peer is in the view, it takes part in each commit, and must be healthy.

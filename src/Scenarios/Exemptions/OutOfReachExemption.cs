@@ -13,10 +13,10 @@ internal static class OutOfReachExemption
         "A resource stops before its dependent on another node does. Either the coordinator has lost that other node, "
         + "or the resource's own node has no coordinator to wait for.");
 
-    /// <summary>Excuses a stop while the dependent still runs on <paramref name="node"/>.</summary>
-    public static bool Excuses(ITruth truth, StartedAction begun, NodeId node)
+    /// <summary>Excuses a stop while the dependent still runs on <paramref name="dependentNode"/>.</summary>
+    public static bool Excuses(ITruth truth, StartedAction stop, NodeId dependentNode)
     {
-        var isOutsideView = node != begun.Node && !(begun.Order.Members | begun.Order.Remotes).Contains(node);
+        var isOutsideView = dependentNode != stop.Node && !(stop.Order.Members | stop.Order.Remotes).Contains(dependentNode);
         return isOutsideView && truth.Exempts(Definition);
     }
 }

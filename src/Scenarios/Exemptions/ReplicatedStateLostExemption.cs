@@ -16,7 +16,7 @@ internal static class ReplicatedStateLostExemption
     /// </summary>
     public static Excuse AfterNewDisks =>
         new(Definition.Reason, verb =>
-            verb is DiskFault { ChangesDisk: true }, UndetectableFaults.DependsOnReplicatedState)
+            verb is DiskFault { IsDiskReplacement: true }, UndetectableFaults.DependsOnReplicatedState)
         {
             Name = Definition.Name,
             AppliesWhen = truth => truth.Exemptions.Quorums.HasLostWriteQuorum(truth.Cluster),

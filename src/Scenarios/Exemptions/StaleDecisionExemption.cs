@@ -28,28 +28,28 @@ internal static class StaleDecisionExemption
     /// Excuses, for invariant S17 (constraints-hold), an action if a fault or command has occurred since it was
     /// ordered.
     /// </summary>
-    public static bool ExcusesOrder(IServiceTruth truth, ActionRequest order) =>
-        truth.LastFaultAt >= order.At && truth.Exempts(Definition);
+    public static bool ExcusesOrder(IServiceTruth truth, ActionRequest request) =>
+        truth.LastFaultAt >= request.At && truth.Exempts(Definition);
 
     /// <summary>
     /// Excuses, for invariant S15 (no-forbidden-start), a start that may have been decided before the ticket change,
     /// ban or disable was committed.
     /// </summary>
-    public static bool ExcusesStart(IServiceTruth truth, ActionRequest order, Prohibition prohibition) =>
-        MayPrecedeProhibition(truth, order, prohibition) && truth.Exempts(Definition);
+    public static bool ExcusesStart(IServiceTruth truth, ActionRequest request, Prohibition prohibition) =>
+        MayPrecedeProhibition(truth, request, prohibition) && truth.Exempts(Definition);
 
     /// <summary>
     /// Returns whether the action may have been decided before the prohibition was committed. A slow disk delays an
     /// action for at most a token, measured by the clock of a running node.
     /// </summary>
-    public static bool MayPrecedeProhibition(IServiceTruth truth, ActionRequest order, Prohibition prohibition)
+    public static bool MayPrecedeProhibition(IServiceTruth truth, ActionRequest request, Prohibition prohibition)
     {
         // Different views decide the question. Within one view, compare the times, allowing two tokens for delays.
-        var viewOrder = order.View.CompareTo(prohibition.View);
-        if (viewOrder != 0) return viewOrder < 0;
-        var earliestDecisionTime = order.At - 2 * truth.Cluster.Timing.Token.Ticks;
+        var viewComparison = request.View.CompareTo(prohibition.View);
+        if (viewComparison != 0) return viewComparison < 0;
+        var earliestDecisionTime = request.At - 2 * truth.Cluster.Timing.Token.Ticks;
         var isCertainlyLater =
-            prohibition.Since < earliestDecisionTime && truth.SoundSince(order.From) < earliestDecisionTime;
+            prohibition.Since < earliestDecisionTime && truth.SoundSince(request.From) < earliestDecisionTime;
         return !isCertainlyLater;
     }
 }

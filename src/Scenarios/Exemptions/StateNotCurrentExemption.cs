@@ -29,7 +29,7 @@ internal static class StateNotCurrentExemption
         if (!MayLackCommits(recovery)) return false;
 
         // The last node of a pair starts nothing at all if it has not caught up since it met its peer.
-        if (truth.Exemptions.Copies.IsLastAndBehind(truth, recovery.FirstMember)) return true;
+        if (truth.Exemptions.ReplicaLag.IsLastAndBehind(truth, recovery.FirstMember)) return true;
         return tiedGroups.Exists(group => NeedsReplicatedState(truth.Cluster, group));
     }
 
@@ -38,7 +38,7 @@ internal static class StateNotCurrentExemption
         MayLackCommits(recovery) ? nodes : nodes.Where(node => MayLackPromotionScore(recovery, group, node));
 
     private static bool MayLackCommits(RecoveryContext recovery) =>
-        recovery.Truth.Exemptions.Copies.MayWaitForAbsentNode(recovery.Truth, recovery.FirstMember);
+        recovery.Truth.Exemptions.ReplicaLag.MayWaitForAbsentNode(recovery.Truth, recovery.FirstMember);
 
     /// <summary>Returns whether the decision to start the group depends on data in the replicated state.</summary>
     private static bool NeedsReplicatedState(ClusterConfiguration cluster, ResourceGroup group) =>

@@ -21,9 +21,9 @@ internal sealed class TicketUsageTracker(ITruth truth)
         ITruth truth, string ticket) =>
         from each in truth.Cluster.Tickets
         where each.Ticket == ticket
-        let owner = truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Resource)]
-        from member in owner.Members
-        where each.Resource == owner.Id || each.Resource == member.Id
+        let resourceGroup = truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Resource)]
+        from member in resourceGroup.Members
+        where each.Resource == resourceGroup.Id || each.Resource == member.Id
         let role = each.Role == Role.Promoted ? truth.Promotion(member.Index) : truth.Resource(member.Index)
         from interval in role.Intervals
         where interval.Until < 0
@@ -54,9 +54,9 @@ internal sealed class TicketUsageTracker(ITruth truth)
         [
             .. from node in tickets.GetHolders(ticket.Id)
                select ($"{site.Cluster.NameOf(node)} holds the lease", slowClock ?? FindLeaseExemption(node)),
-            .. from user in FindRunningInstances(site, ticket.Id)
-               select ($"{site.Cluster.NameOf(user.Node)} runs {user.Resource.Id}",
-                   slowClock ?? FindInstanceExemption(user.Resource, user.Node, user.Since)),
+            .. from instance in FindRunningInstances(site, ticket.Id)
+               select ($"{site.Cluster.NameOf(instance.Node)} runs {instance.Resource.Id}",
+                   slowClock ?? FindInstanceExemption(instance.Resource, instance.Node, instance.Since)),
         ];
 
         Exemption? FindLeaseExemption(NodeId node) =>

@@ -11,6 +11,6 @@ internal static class UnclearCoreExemption
     /// <summary>
     /// Excuses a run in which no single core, the set of healthy nodes that should form the view, could be identified.
     /// </summary>
-    public static bool Excuses(ITruth truth, WorkingCoreFinder core) =>
-        !core.LacksExpectedMajorityView() && truth.Exempts(Definition);
+    public static bool Excuses(ITruth truth, WorkingCoreFinder coreFinder) =>
+        !coreFinder.LacksExpectedMajorityView() && truth.Exempts(Definition);
 }

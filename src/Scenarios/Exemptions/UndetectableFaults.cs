@@ -30,18 +30,18 @@ internal static class UndetectableFaults
     /// </summary>
     public static IReadOnlyList<Excuse> All { get; } =
     [
-        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.LoseSync }, IsNotL1)
+        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.LoseSync }, IsNotConvergence)
         {
             Name = "lying-disk",
-            IsRepaired = truth => truth.Exemptions.Copies.IsLogComplete,
+            IsRepaired = truth => truth.Exemptions.ReplicaLag.IsLogComplete,
         },
 
         // This exemption never ends, because the damage shows only at the next start, however late that is.
-        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.RotTail }, IsNotL1) { Name = "lying-disk" },
-        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.RolledBack }, IsNotL1)
+        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.RotTail }, IsNotConvergence) { Name = "lying-disk" },
+        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.RolledBack }, IsNotConvergence)
         {
             Name = "lying-disk",
-            AppliesWhen = truth => truth.Exemptions.Copies.HasUnnoticedRollback,
+            AppliesWhen = truth => truth.Exemptions.ReplicaLag.HasUnnoticedRollback,
         },
         new(
             LyingDiskReason,
@@ -91,7 +91,7 @@ internal static class UndetectableFaults
             "An operator has declared nodes lost, and starts them with their data where they reach no survivor. They "
             + "form their old quorum.",
             verb => verb is Recover,
-            IsNotL1)
+            IsNotConvergence)
         {
             Name = "lost-nodes-serve",
             AppliesWhen = truth => truth.Exemptions.Quorums.HaveLostNodesServed,
@@ -105,7 +105,7 @@ internal static class UndetectableFaults
             Name = "unseen-node",
             // It applies if a running node has counted as off since the cluster was last fully healthy.
             AppliesWhen = truth =>
-                truth.Exemptions.Settling.FullyHealthyHorizon <= truth.Exemptions.Unseen.WronglyAssumedOffAt,
+                truth.Exemptions.Settling.FullyHealthyHorizon <= truth.Exemptions.UnseenNodes.WronglyAssumedOffAt,
         },
         new(
             "An instance runs on that no reachable node can describe, so no probe finds it: it was deleted while "
@@ -118,7 +118,7 @@ internal static class UndetectableFaults
         },
     ];
 
-    private static bool IsNotL1(Promise invariant) => invariant.Id != "L1";
+    private static bool IsNotConvergence(Promise invariant) => invariant.Id != "L1";
 
     private static bool IsLyingDevice(Verb verb) =>
         verb is FailDevice { How: DeviceFaultKind.Lie or DeviceFaultKind.WrongOutlet };

@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class UnseenChangeExemption(IServiceTruth truth)
 {
-    private readonly UnseenChangeTracker _changes = new(truth);
+    private readonly UnseenChangeTracker _unseenChanges = new(truth);
 
     public static Exemption Definition { get; } = new(
         "unseen-change",
@@ -21,16 +21,16 @@ internal sealed class UnseenChangeExemption(IServiceTruth truth)
     /// constraint.
     /// </summary>
     public bool ExcusesMissingPrerequisite(
-        ActionRequest order, int prerequisite, NodeSet present, Func<NodeSet, bool> isMet) =>
-        isMet(present | _changes.FindDifferingNodes(order, prerequisite)) && truth.Exempts(Definition);
+        ActionRequest request, int prerequisite, NodeSet present, Func<NodeSet, bool> isMet) =>
+        isMet(present | _unseenChanges.FindDifferingNodes(request, prerequisite)) && truth.Exempts(Definition);
 
     /// <summary>Excuses an action if the other instance may have been believed to be stopped or unpromoted.</summary>
-    public bool ExcusesHiddenInstance(ActionRequest order, int resource, NodeId node) =>
-        _changes.IsHidden(order, resource, node) && truth.Exempts(Definition);
+    public bool ExcusesHiddenInstance(ActionRequest request, int resource, NodeId node) =>
+        _unseenChanges.IsHidden(request, resource, node) && truth.Exempts(Definition);
 
     /// <summary>Excuses a lack of capacity if the instances that the coordinator knew of left enough.</summary>
-    public bool ExcusesCapacityShortage(StartedAction begun, List<int> others, Func<List<int>, bool> fitsBeside) =>
-        fitsBeside(others.FindAll(each => !_changes.IsHidden(begun.Order, each, begun.Node)))
+    public bool ExcusesCapacityShortage(StartedAction startedAction, List<int> others, Func<List<int>, bool> fitsBeside) =>
+        fitsBeside(others.FindAll(each => !_unseenChanges.IsHidden(startedAction.Order, each, startedAction.Node)))
         && truth.Exempts(Definition);
 
     /// <summary>Excuses an action if the node has the role without the cluster knowing.</summary>
@@ -42,5 +42,5 @@ internal sealed class UnseenChangeExemption(IServiceTruth truth)
         groups.SelectMany(each => each.Members).Any(each => truth.Resource(each.Index).IsDisturbed)
         && truth.Exempts(Definition);
 
-    public void Observe() => _changes.Update();
+    public void Observe() => _unseenChanges.Update();
 }

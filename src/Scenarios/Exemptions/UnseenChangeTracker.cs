@@ -42,26 +42,26 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
         var unnoticed = truth.Resource(resource).UnnoticedChangeOn | truth.Promotion(resource).UnnoticedChangeOn;
         if (unnoticed.Contains(node)) return true;
         // A node that acts without a coordinator cannot know that a live migration has arrived.
-        if (order.At <= 0) return order.At == 0 && _states[resource].Arriving.Contains(node);
+        if (order.At <= 0) return order.At == 0 && _states[resource].MigrationTargets.Contains(node);
         return (truth.Resource(resource).IsDisturbed && FindDifferingNodes(order, resource).Contains(node))
             || !truth.ActiveOn(resource).Contains(node);
     }
 
     public void Update()
     {
-        foreach (var begun in truth.NewlyStartedActions)
+        foreach (var startedAction in truth.NewlyStartedActions)
         {
-            var isOrderedByCoordinator = begun.Order.At > 0;
-            if (begun.Action is AgentAction.Stop or AgentAction.Demote && isOrderedByCoordinator)
-                _states[begun.Resource].Ending += begun.Node;
-            else if (begun.Action is AgentAction.Start or AgentAction.Promote)
-                _states[begun.Resource].Ending -= begun.Node;
+            var isOrderedByCoordinator = startedAction.Order.At > 0;
+            if (startedAction.Action is AgentAction.Stop or AgentAction.Demote && isOrderedByCoordinator)
+                _states[startedAction.Resource].OrderedToEnd += startedAction.Node;
+            else if (startedAction.Action is AgentAction.Start or AgentAction.Promote)
+                _states[startedAction.Resource].OrderedToEnd -= startedAction.Node;
         }
 
-        foreach (var begun in truth.NewlyStartedActions)
+        foreach (var startedAction in truth.NewlyStartedActions)
         {
-            if (begun.Action == AgentAction.MigrateTo) _states[begun.Resource].Arriving += begun.Node;
-            else _states[begun.Resource].Arriving -= begun.Node;
+            if (startedAction.Action == AgentAction.MigrateTo) _states[startedAction.Resource].MigrationTargets += startedAction.Node;
+            else _states[startedAction.Resource].MigrationTargets -= startedAction.Node;
         }
 
         for (var i = 0; i < _states.Length; i++) Update(i, ref _states[i]);
@@ -72,7 +72,7 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
         var running = truth.Resource(resource);
         var promoted = truth.Promotion(resource);
         var endedWithoutOrder =
-            ((state.Active - running.ActiveOn) | (state.Promoted - promoted.ActiveOn)) - state.Ending;
+            ((state.Active - running.ActiveOn) | (state.Promoted - promoted.ActiveOn)) - state.OrderedToEnd;
         var differing = running.UnnoticedChangeOn | promoted.UnnoticedChangeOn | (running.PresentOn - running.ActiveOn);
         var noLongerDiffering = state.Differing - differing;
         foreach (var node in endedWithoutOrder | noLongerDiffering) _differedUntil[(resource, node)] = truth.Now;
@@ -85,7 +85,7 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
     /// <param name="Differing">
     /// The nodes on which the real state differs now from what the cluster has produced.
     /// </param>
-    /// <param name="Ending">The nodes on which the last ordered action was a stop or a demotion.</param>
-    /// <param name="Arriving">The targets of a live migration on which no further action has followed.</param>
-    private record struct Known(NodeSet Active, NodeSet Promoted, NodeSet Ending, NodeSet Differing, NodeSet Arriving);
+    /// <param name="OrderedToEnd">The nodes on which the last ordered action was a stop or a demotion.</param>
+    /// <param name="MigrationTargets">The targets of a live migration on which no further action has followed.</param>
+    private record struct Known(NodeSet Active, NodeSet Promoted, NodeSet OrderedToEnd, NodeSet Differing, NodeSet MigrationTargets);
 }

@@ -97,7 +97,7 @@ internal interface IFaultInjector
     /// <param name="node">The node to add or remove, or the node at which to request a key rotation.</param>
     void RunProcedure(Changes.ProcedureKind procedure, NodeId node);
 
-    void CancelProcedure(NodeId at);
+    void CancelProcedure(NodeId node);
 
     void RunManualAction(NodeId node, int resource, ManualAction action);
 

@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 internal sealed class OperatorIntent(ClusterConfiguration cluster)
 {
     // With colocations or clones, the standby of any single node can affect what runs.
-    private readonly bool _isEachNodeNeeded =
+    private readonly bool _canAnyStandbyAffectPlacement =
         cluster.Colocations.Count > 0 || cluster.Groups.Any(group => group.CloneOptions is not null);
 
     // By group: whether the commands so far leave it started and managed.
@@ -26,10 +26,10 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     private readonly NodeSet[] _surelyBanned = new NodeSet[cluster.Groups.Count];
 
     // By attribute or ticket: how many changes have been requested.
-    private readonly Dictionary<string, int> _attributeChanges = [];
+    private readonly Dictionary<string, int> _changeCountByKey = [];
 
     // The enable and manage commands, each with a function that tells whether it is still pending.
-    private readonly List<(int Group, Func<bool> IsPending)> _enables = [];
+    private readonly List<(int Group, Func<bool> IsPending)> _enableCommands = [];
 
     // The result of applying all commands so far, in order. Its "emptied" nodes are those in standby or locked.
     private OperatorState _state = OperatorState.Initial;
@@ -89,9 +89,9 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     public bool IsInMaintenance(NodeId node) => _state.Maintenance.Contains(node);
 
     /// <summary>An <c>enable</c> or <c>manage</c> is pending until it is answered with "done", or superseded.</summary>
-    public void RecordEnable(int group, Func<bool> isPending) => _enables.Add((group, isPending));
+    public void RecordEnable(int group, Func<bool> isPending) => _enableCommands.Add((group, isPending));
 
-    public bool IsEnablePending(int group) => _enables.Exists(each => each.Group == group && each.IsPending());
+    public bool IsEnablePending(int group) => _enableCommands.Exists(each => each.Group == group && each.IsPending());
 
     /// <summary>Whether the cluster has to leave the group as it is on that node.</summary>
     public bool IsUnmanagedOn(int group, NodeId node) =>
@@ -110,7 +110,7 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     public bool MayBeStandby(NodeId node)
     {
         if ((_state.Emptied | _state.Maintenance).Contains(node) || HasUncertainSetting(node)) return true;
-        return (cluster.Quorum.TwoNode || _isEachNodeNeeded) && _everStandby.Contains(node);
+        return (cluster.Quorum.TwoNode || _canAnyStandbyAffectPlacement) && _everStandby.Contains(node);
     }
 
     private bool HasUncertainSetting(NodeId node) =>
@@ -140,8 +140,8 @@ internal sealed class OperatorIntent(ClusterConfiguration cluster)
     /// </summary>
     public Func<bool> RecordChangeRequest(string key)
     {
-        var number = _attributeChanges.GetValueOrDefault(key) + 1;
-        _attributeChanges[key] = number;
-        return () => _attributeChanges[key] == number;
+        var number = _changeCountByKey.GetValueOrDefault(key) + 1;
+        _changeCountByKey[key] = number;
+        return () => _changeCountByKey[key] == number;
     }
 }

@@ -16,7 +16,7 @@ internal static class OrderRules
                 ? $"{process} is told {message} after a later message of {message.Sender}"
                 : null,
         OnViewFinished = view =>
-            FindGap(view, GroupLevel.Fifo, static (needed, message) => needed.Raise(message.Sender, message.Number)),
+            FindGap(view, GroupLevel.Fifo, static (required, message) => required.Raise(message.Sender, message.Number)),
     };
 
     public static GroupRule Causal { get; } = new("causal", "a message arrives after all that its sender knew")
@@ -28,7 +28,7 @@ internal static class OrderRules
                 ? $"{process} is told {message} after a message that depends on it"
                 : null,
         OnViewFinished = view =>
-            FindGap(view, GroupLevel.Causal, static (needed, message) => needed.Raise(message.CausalPast)),
+            FindGap(view, GroupLevel.Causal, static (required, message) => required.Raise(message.CausalPast)),
     };
 
     public static GroupRule TotalOrder { get; } = new(
@@ -42,9 +42,9 @@ internal static class OrderRules
             // it, then this delivery extends the order, and cannot contradict it.
             var position = process.AgreedMessageCount;
             if (position == view.AgreedOrder.Count) return null;
-            var other = view.AgreedOrder[position];
-            if (other == message) return null;
-            return $"{process} is told {message} in the place of {other}, which {other.FirstReceiver} was told";
+            var expected = view.AgreedOrder[position];
+            if (expected == message) return null;
+            return $"{process} is told {message} in the place of {expected}, which {expected.FirstReceiver} was told";
         },
     };
 
@@ -52,22 +52,22 @@ internal static class OrderRules
     /// Looks for a process that missed a message of the view but received one that is ordered after it. Returns a
     /// description of the gap, or null.
     /// </summary>
-    /// <param name="addPast">
+    /// <param name="addPredecessors">
     /// Raises a vector clock so that it covers the messages that precede the given message.
     /// </param>
-    private static string? FindGap(TrackedView view, GroupLevel level, Action<VectorClock, TrackedMessage> addPast)
+    private static string? FindGap(TrackedView view, GroupLevel level, Action<VectorClock, TrackedMessage> addPredecessors)
     {
-        var ordered = view.Messages.FindAll(message => message.Level >= level);
+        var orderedMessages = view.Messages.FindAll(message => message.Level >= level);
         foreach (var process in view.Receivers)
         {
-            if (ordered.TrueForAll(message => message.WasDeliveredTo(process))) continue;
+            if (orderedMessages.TrueForAll(message => message.WasDeliveredTo(process))) continue;
 
             // For each sender, the number up to which the process must have received all messages.
-            var needed = new VectorClock();
-            foreach (var message in ordered)
+            var required = new VectorClock();
+            foreach (var message in orderedMessages)
                 if (message.WasDeliveredTo(process))
-                    addPast(needed, message);
-            var missing = ordered.Find(each => !each.WasDeliveredTo(process) && each.Number <= needed[each.Sender]);
+                    addPredecessors(required, message);
+            var missing = orderedMessages.Find(each => !each.WasDeliveredTo(process) && each.Number <= required[each.Sender]);
             if (missing is not null) return $"{process} was told in {view} what comes after {missing}, and not that";
         }
 

@@ -21,7 +21,7 @@ public static class JepsenReader
         var history = new History();
         for (var number = 1; lines.ReadLine() is { } line; number++)
         {
-            var lineError = number > MaxLines ? $"more than {MaxLines} lines" : ReadLine(line, history, model);
+            var lineError = number > MaxLines ? $"more than {MaxLines} lines" : AddLine(line, history, model);
             if (lineError is not null) return new HistoryRead(History: null, $"{fileName}:{number}: {lineError}");
         }
 
@@ -31,13 +31,13 @@ public static class JepsenReader
     }
 
     /// <summary>Adds a line to the history. Returns an error message, or null if it was added or skipped.</summary>
-    private static string? ReadLine(string line, History history, SequentialModelKind model)
+    private static string? AddLine(string line, History history, SequentialModelKind model)
     {
         if (string.IsNullOrWhiteSpace(line)) return null;
         try
         {
             using var parsed = JsonDocument.Parse(line);
-            return ReadEntry(parsed.RootElement, history, model);
+            return AddEntry(parsed.RootElement, history, model);
         }
         catch (JsonException exception)
         {
@@ -46,7 +46,7 @@ public static class JepsenReader
     }
 
     /// <summary>Adds an entry to the history. Returns an error message, or null if it was added or skipped.</summary>
-    private static string? ReadEntry(JsonElement entry, History history, SequentialModelKind model)
+    private static string? AddEntry(JsonElement entry, History history, SequentialModelKind model)
     {
         if (entry.ValueKind != JsonValueKind.Object) return "not a JSON object; write {\"type\": \"invoke\", ...}";
         if (!entry.TryGetProperty("process", out var processValue)) return "lacks 'process'";
@@ -71,9 +71,9 @@ public static class JepsenReader
         var key = ExtractKey(function, ref value);
 
         // The key 'error' is part of the history: it tells why the client's operation failed.
-        var error = "";
-        if (entry.TryGetProperty("error", out var reason)) error = ReadKeyword(entry, "error") ?? reason.GetRawText();
-        var historyEntry = new HistoryEntry(time, process, type, function, key, value, error);
+        var operationError = "";
+        if (entry.TryGetProperty("error", out var reason)) operationError = ReadKeyword(entry, "error") ?? reason.GetRawText();
+        var historyEntry = new HistoryEntry(time, process, type, function, key, value, operationError);
         if (history.Add(historyEntry) is { } orderError) return orderError;
 
         // An invocation begins a new operation. Refuse returns an error message if the model does not support it.

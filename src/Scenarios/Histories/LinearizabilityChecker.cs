@@ -14,17 +14,17 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
         var operationsByKey = new SortedDictionary<string, List<HistoryOperation>>(StringComparer.Ordinal);
         foreach (var operation in history.Operations)
         {
-            if (!operationsByKey.TryGetValue(operation.Key, out var part))
+            if (!operationsByKey.TryGetValue(operation.Key, out var keyOperations))
             {
-                part = [];
-                operationsByKey.Add(operation.Key, part);
+                keyOperations = [];
+                operationsByKey.Add(operation.Key, keyOperations);
             }
 
             // A failed operation is known to have had no effect, so it needs no place in the order.
-            if (!operation.HasFailed) part.Add(operation);
+            if (!operation.HasFailed) keyOperations.Add(operation);
         }
 
-        return new HistoryResult([.. operationsByKey.Select(part => Check(part.Key, part.Value))]);
+        return new HistoryResult([.. operationsByKey.Select(keyOperations => Check(keyOperations.Key, keyOperations.Value))]);
     }
 
     private HistoryFinding Check(string key, List<HistoryOperation> operations)
@@ -55,8 +55,8 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
         var prefixSearch = new LinearizationSearch(operations, keyModel, _bound, misfit.CompletedAt);
         HistoryOperation[] order =
             prefixSearch.Run() == Verdict.Held ? [.. prefixSearch.Order.Select(index => operations[index])] : [];
-        var last = order.Length == 0 ? "" : $", and the last of the {order.Length} that can be ordered is {order[^1]}";
-        var explanation = $"{FormatKeyPrefix(key)}no place for {misfit}: {keyModel.Describe(prefixSearch.State)}{last}";
+        var lastOrderedClause = order.Length == 0 ? "" : $", and the last of the {order.Length} that can be ordered is {order[^1]}";
+        var explanation = $"{FormatKeyPrefix(key)}no place for {misfit}: {keyModel.Describe(prefixSearch.State)}{lastOrderedClause}";
         return new HistoryFinding(key, Verdict.Failed, operations.Count, explanation, misfit, order);
     }
 

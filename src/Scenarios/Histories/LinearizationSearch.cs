@@ -23,14 +23,14 @@ internal sealed class LinearizationSearch
     // The list is circular, and is stored in these parallel arrays, indexed by position. Position 0 is the sentinel.
     // For each position they hold: the operation's index; for an invocation, the position of its completion, or
     // Sentinel if it has none; whether the entry is a completion; and the links to both neighbours.
-    private readonly int[] _operation;
-    private readonly int[] _completion;
+    private readonly int[] _operationIndex;
+    private readonly int[] _completionPosition;
     private readonly bool[] _isCompletion;
     private readonly int[] _next;
     private readonly int[] _previous;
 
     // The invocations linearized so far, each with the model's state before it.
-    private readonly Stack<(int Place, int State)> _path = new();
+    private readonly Stack<(int Place, int State)> _linearized = new();
     private readonly int[] _completionPositionByOperation;
 
     // How many completions are still in the list. The search has succeeded when none is.
@@ -51,7 +51,7 @@ internal sealed class LinearizationSearch
         _model = model;
         _bound = bound;
         _state = model.Initial;
-        var lines = new List<(int Line, int Operation, bool IsCompletion)>();
+        var entries = new List<(int Line, int Operation, bool IsCompletion)>();
         for (var i = 0; i < operations.Count; i++)
         {
             var operation = operations[i];
@@ -59,25 +59,25 @@ internal sealed class LinearizationSearch
 
             // An unanswered operation is left out if no other operation could observe whether it took effect.
             if (operation.InvokedAt >= end || (!isAnswered && !model.CanMatter(i))) continue;
-            lines.Add((operation.InvokedAt, i, false));
-            if (isAnswered) lines.Add((operation.CompletedAt, i, true));
+            entries.Add((operation.InvokedAt, i, false));
+            if (isAnswered) entries.Add((operation.CompletedAt, i, true));
         }
 
-        lines.Sort();
-        var count = lines.Count + 1;
-        _operation = new int[count];
-        _completion = new int[count];
+        entries.Sort();
+        var count = entries.Count + 1;
+        _operationIndex = new int[count];
+        _completionPosition = new int[count];
         _isCompletion = new bool[count];
         _next = new int[count];
         _previous = new int[count];
         _completionPositionByOperation = new int[operations.Count];
         for (var position = 1; position < count; position++)
-            (_, _operation[position], _isCompletion[position]) = lines[position - 1];
+            (_, _operationIndex[position], _isCompletion[position]) = entries[position - 1];
         BuildLinkedList();
     }
 
     /// <summary>After a failed search, the index of the operation whose completion the search never got past.</summary>
-    public int MisfitIndex => _operation[FurthestPosition];
+    public int MisfitIndex => _operationIndex[FurthestPosition];
 
     /// <summary>The number of configurations visited.</summary>
     public int Configurations => _visited.Count;
@@ -89,7 +89,7 @@ internal sealed class LinearizationSearch
     private int FurthestPosition { get; set; }
 
     /// <summary>The indexes of the operations, in the order that was found.</summary>
-    public IEnumerable<int> Order => _path.Reverse().Select(step => _operation[step.Place]);
+    public IEnumerable<int> Order => _linearized.Reverse().Select(step => _operationIndex[step.Place]);
 
     public Verdict Run()
     {
@@ -100,7 +100,7 @@ internal sealed class LinearizationSearch
             {
                 // This operation has completed, so it must be linearized by now, but no candidate worked. Backtrack.
                 FurthestPosition = Math.Max(FurthestPosition, position);
-                if (_path.Count == 0) return Verdict.Failed;
+                if (_linearized.Count == 0) return Verdict.Failed;
                 position = Backtrack();
                 continue;
             }
@@ -118,17 +118,17 @@ internal sealed class LinearizationSearch
     /// </summary>
     private bool TryLinearize(int position)
     {
-        var operation = _operation[position];
+        var operation = _operationIndex[position];
         if (!_model.TryApply(_state, operation, out var nextState)) return false;
         // Operations are hashed as even numbers and states as odd ones, so that they cannot cancel each other.
         var linearizedHash = _linearizedHash ^ Hash(2 * (ulong)operation);
         if (!_visited.Add(linearizedHash ^ Hash(2 * (ulong)nextState + 1))) return false;
-        _path.Push((position, _state));
+        _linearized.Push((position, _state));
         _state = nextState;
         _linearizedHash = linearizedHash;
         Unlink(position);
-        if (_completion[position] == Sentinel) return true;
-        Unlink(_completion[position]);
+        if (_completionPosition[position] == Sentinel) return true;
+        Unlink(_completionPosition[position]);
         _remainingCompletions--;
         return true;
     }
@@ -136,11 +136,11 @@ internal sealed class LinearizationSearch
     /// <summary>Undoes the last choice, and returns the position of the next candidate.</summary>
     private int Backtrack()
     {
-        (var position, _state) = _path.Pop();
-        _linearizedHash ^= Hash(2 * (ulong)_operation[position]);
-        if (_completion[position] != Sentinel)
+        (var position, _state) = _linearized.Pop();
+        _linearizedHash ^= Hash(2 * (ulong)_operationIndex[position]);
+        if (_completionPosition[position] != Sentinel)
         {
-            Relink(_completion[position]);
+            Relink(_completionPosition[position]);
             _remainingCompletions++;
         }
 
@@ -156,13 +156,13 @@ internal sealed class LinearizationSearch
             _next[position] = (position + 1) % count;
             _previous[position] = (position + count - 1) % count;
             if (!_isCompletion[position]) continue;
-            _completionPositionByOperation[_operation[position]] = position;
+            _completionPositionByOperation[_operationIndex[position]] = position;
             _remainingCompletions++;
         }
 
         for (var position = 1; position < count; position++)
             if (!_isCompletion[position])
-                _completion[position] = _completionPositionByOperation[_operation[position]];
+                _completionPosition[position] = _completionPositionByOperation[_operationIndex[position]];
     }
 
     private void Unlink(int position)

@@ -40,8 +40,8 @@ public sealed class SerialHistory
 
                 // Lists only grow, so of any two reads of a key, one must be a prefix of the other.
                 var longest = longestReads.GetValueOrDefault(key, []);
-                var common = Math.Min(longest.Count, read.Count);
-                if (!longest.Take(common).SequenceEqual(read.Take(common)))
+                var commonLength = Math.Min(longest.Count, read.Count);
+                if (!longest.Take(commonLength).SequenceEqual(read.Take(commonLength)))
                     return $"lost update: {name} reads {FormatList(read)} in '{key}', where others read "
                         + $"{FormatList(longest)}";
                 longestReads[key] = read.Count > longest.Count ? read : longest;
@@ -59,18 +59,18 @@ public sealed class SerialHistory
     private List<ListTransaction> FindCommitted()
     {
         var found = new HashSet<string>(_committed);
-        var all = new List<ListTransaction>();
+        var committed = new List<ListTransaction>();
         var queue = new Queue<string>(_committed);
         while (queue.TryDequeue(out var value))
         {
             if (!_transactions.TryGetValue(value, out var transaction)) continue;
-            all.Add(transaction);
+            committed.Add(transaction);
             foreach (var read in transaction.Reads.Values.SelectMany(list => list))
                 if (found.Add(read))
                     queue.Enqueue(read);
         }
 
-        return all;
+        return committed;
     }
 
     /// <summary>Returns the edges of the dependency graph. A value in a list is also the name of its writer.</summary>
@@ -78,7 +78,7 @@ public sealed class SerialHistory
         List<ListTransaction> committed, SortedDictionary<string, IReadOnlyList<string>> longestReads)
     {
         // No transaction has read these appends, so they are ordered after every read of their list.
-        var unread = committed.SelectMany(each => each.Appends.Select(key => (Key: key, each.Value)))
+        var unreadAppends = committed.SelectMany(each => each.Appends.Select(key => (Key: key, each.Value)))
             .Where(each => !longestReads.GetValueOrDefault(each.Key, []).Contains(each.Value))
             .ToLookup(each => each.Key);
         foreach (var transaction in committed)
@@ -88,11 +88,11 @@ public sealed class SerialHistory
             {
                 // The writer of the last value in the list precedes the reader.
                 if (read.Count > 0) yield return new Dependency(read[^1], reader, key, IsOverwritten: false);
-                var list = longestReads.GetValueOrDefault(key, []);
+                var longestRead = longestReads.GetValueOrDefault(key, []);
 
                 // The reader precedes the writer of the first value that it has not seen. If it has seen all values
                 // that anyone has read, it precedes the writers of all unread values.
-                var nextWriters = read.Count < list.Count ? [list[read.Count]] : unread[key].Select(each => each.Value);
+                var nextWriters = read.Count < longestRead.Count ? [longestRead[read.Count]] : unreadAppends[key].Select(each => each.Value);
                 foreach (var writer in nextWriters)
                     if (writer != reader)
                         yield return new Dependency(reader, writer, key, IsOverwritten: true);

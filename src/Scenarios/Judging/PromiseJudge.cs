@@ -36,7 +36,7 @@ public sealed class PromiseJudge
     private readonly List<(Excuse Excuse, long Since)> _activeExcuses = [];
 
     // By invariant id: the name of the excuse that has covered its violation.
-    private readonly Dictionary<string, string> _excusedBy = [];
+    private readonly Dictionary<string, string> _excuseByInvariant = [];
     private readonly ExemptionLog _exemptions;
     private bool _areFaultsOver;
 
@@ -44,8 +44,8 @@ public sealed class PromiseJudge
     private string? _unfinishedStepMessage;
 
     // The nodes whose first boot since the last fault is in progress, and the nodes that have finished that boot.
-    private NodeSet _booting;
-    private NodeSet _booted;
+    private NodeSet _awaitedBoots;
+    private NodeSet _finishedBoots;
 
     // When the last awaited boot ended, counted from the last fault.
     private TimeSpan _lastBootEndedAt;
@@ -114,7 +114,7 @@ public sealed class PromiseJudge
     /// </summary>
     private void RemoveEndedExcuses()
     {
-        for (var i = _activeExcuses.Count - 1; i >= 0 && !_exemptions.Copies.IsDamaged; i--)
+        for (var i = _activeExcuses.Count - 1; i >= 0 && !_exemptions.ReplicaLag.IsDamaged; i--)
         {
             // The horizon is a time: the cluster has settled after everything that happened before it.
             var haveAllSettled = _activeExcuses[i].Since < _exemptions.Settling.FullyHealthyHorizon;
@@ -198,9 +198,9 @@ public sealed class PromiseJudge
     {
         // Check once with all exemptions denied, and once with them allowed.
         _exemptions.DeniesAll = true;
-        var lacksService = IsConvergenceUnsatisfied();
+        var failsWithoutExemptions = IsConvergenceUnsatisfied();
         _exemptions.DeniesAll = false;
-        return lacksService && !IsConvergenceUnsatisfied();
+        return failsWithoutExemptions && !IsConvergenceUnsatisfied();
     }
 
     /// <summary>Restarts the recovery deadlines, because an operator has acted after the last fault.</summary>
@@ -208,12 +208,12 @@ public sealed class PromiseJudge
     {
         _lastSatisfiedAt.Clear();
         _lastBootEndedAt = TimeSpan.Zero;
-        _booted = NodeSet.Empty;
+        _finishedBoots = NodeSet.Empty;
     }
 
     /// <summary>Whether a fault that no cluster can detect may have left a false status.</summary>
     internal bool MayHaveFalseStatus =>
-        _excusedBy.Count > 0 || _activeExcuses.Exists(each => AppliesNow(each.Excuse));
+        _excuseByInvariant.Count > 0 || _activeExcuses.Exists(each => AppliesNow(each.Excuse));
 
     /// <summary>Returns whether the invariant has a violation that no excuse covers.</summary>
     internal bool HasViolation(Promise invariant) =>
@@ -254,10 +254,10 @@ public sealed class PromiseJudge
     private bool UpdateAndCheckBooting()
     {
         var booting = _truth.Booting;
-        var justFinishedBooting = _booting - booting;
-        _booted |= justFinishedBooting;
-        _booting = booting - _booted;
-        return !_booting.IsEmpty;
+        var justFinishedBooting = _awaitedBoots - booting;
+        _finishedBoots |= justFinishedBooting;
+        _awaitedBoots = booting - _finishedBoots;
+        return !_awaitedBoots.IsEmpty;
     }
 
     private PromiseResult BuildResult(Promise invariant, bool isCutShort)
@@ -273,7 +273,7 @@ public sealed class PromiseJudge
         // A run that hit its time limit before the invariant was met has no verdict, unless an excuse covers it.
         var isPending = isCutShort && missing is not null;
         var exemptions = _exemptions.GetGrantedExemptions(invariant.Id, invariant.Exemptions);
-        var excuse = isPending ? FindAllowedExcuse(invariant) : _excusedBy.GetValueOrDefault(invariant.Id);
+        var excuse = isPending ? FindAllowedExcuse(invariant) : _excuseByInvariant.GetValueOrDefault(invariant.Id);
         if (excuse is not null)
         {
             exemptions = exemptions.Append(excuse);
@@ -292,7 +292,7 @@ public sealed class PromiseJudge
     private string? FindMissingAtEnd(Promise invariant, IChecker checker)
     {
         if (invariant == ResourcesTestbed.Converges && UpdateAndCheckBooting())
-            return $"{_truth.Cluster.NameOf(_booting.Lowest)} is still booting";
+            return $"{_truth.Cluster.NameOf(_awaitedBoots.Lowest)} is still booting";
         _exemptions.CurrentInvariant = invariant.Id;
         var missing = checker.Missing();
         _exemptions.CurrentInvariant = null;
@@ -318,22 +318,22 @@ public sealed class PromiseJudge
     private void RecordViolation(Promise invariant, string violationMessage)
     {
         if (_violations.ContainsKey(invariant.Id)) return;
-        if (FindAllowedExcuse(invariant) is { } excuse) _excusedBy.Add(invariant.Id, excuse);
-        var isExcused = _excusedBy.ContainsKey(invariant.Id);
+        if (FindAllowedExcuse(invariant) is { } excuse) _excuseByInvariant.Add(invariant.Id, excuse);
+        var isExcused = _excuseByInvariant.ContainsKey(invariant.Id);
 
         // An exemption is "refused" if it would cover the violation, but the scenario has 'no-exemptions'. The report
         // names it. Whether refused or not, an excuse means that the undetectable fault has damaged the data.
         var refusedExcuse = _expectations.WithoutExemptions.Contains(invariant) ? FindExcuse(invariant) : null;
-        _exemptions.Copies.IsDamaged |= isExcused || refusedExcuse is not null;
+        _exemptions.ReplicaLag.IsDamaged |= isExcused || refusedExcuse is not null;
         AnyFailed |= !isExcused;
         if (!isExcused && invariant.Kind == FailureKind.Liveness) LivenessFailures++;
-        var refused = refusedExcuse ?? _exemptions.GetRefusedExemption(invariant.Id);
+        var refusedExemption = refusedExcuse ?? _exemptions.GetRefusedExemption(invariant.Id);
         _violations[invariant.Id] =
             new Violation(
-                invariant.Kind, new TimeSpan(_truth.Now), violationMessage, isExcused) { RefusedExemption = refused };
+                invariant.Kind, new TimeSpan(_truth.Now), violationMessage, isExcused) { RefusedExemption = refusedExemption };
         var remark = "";
         if (isExcused) remark = ", which no cluster could keep under these faults";
-        else if (refused is not null) remark = $", which the exemption {refused} would excuse";
+        else if (refusedExemption is not null) remark = $", which the exemption {refusedExemption} would excuse";
         _report($"{invariant.Id} is broken{remark}: {violationMessage}");
     }
 }

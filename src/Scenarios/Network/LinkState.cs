@@ -9,9 +9,9 @@ namespace Ocf.Scenarios;
 /// A cluster may have several redundant networks. A packet is sent on all of them, so it is lost only if each of them
 /// loses it.
 /// </remarks>
-internal sealed class LinkState(LinkQuality defaultQuality, int networks)
+internal sealed class LinkState(LinkQuality defaultQuality, int networkCount)
 {
-    private readonly Probability[] _losses = new Probability[networks];
+    private readonly Probability[] _losses = new Probability[networkCount];
     private readonly LinkQuality _defaultQuality = defaultQuality;
     private readonly List<LinkFault> _faults = [];
 

@@ -6,7 +6,7 @@ namespace Ocf.Scenarios;
 /// Runs the workloads whose clients send commands to a component, in the simulator or the lab. Each client repeatedly
 /// picks a random node that is up, sends its command there, and waits for its think time.
 /// </summary>
-internal sealed class CommandWorkloadRunner(IScenarioHost stage, IReadOnlyList<Workload> workloads)
+internal sealed class CommandWorkloadRunner(IScenarioHost host, IReadOnlyList<Workload> workloads)
 {
     /// <summary>Whether all clients have stopped sending commands.</summary>
     public bool IsFinished
@@ -14,7 +14,7 @@ internal sealed class CommandWorkloadRunner(IScenarioHost stage, IReadOnlyList<W
         get
         {
             foreach (var workload in workloads)
-                if (workload.Kind.Command is not null && stage.Now < workload.Until)
+                if (workload.Kind.Command is not null && host.Now < workload.Until)
                     return false;
             return true;
         }
@@ -27,8 +27,8 @@ internal sealed class CommandWorkloadRunner(IScenarioHost stage, IReadOnlyList<W
             if (workload.Kind.Command is not { } command) continue;
             for (var i = 0; i < workload.Clients; i++)
             {
-                var random = new RandomSource(stage.Choices, "workload", $"{workload.Id}/{i}");
-                stage.Schedule(
+                var random = new RandomSource(host.Choices, "workload", $"{workload.Id}/{i}");
+                host.Schedule(
                     workload.From + random.DrawTime(workload.Think), () => SendCommand(workload, command, random));
             }
         }
@@ -36,13 +36,13 @@ internal sealed class CommandWorkloadRunner(IScenarioHost stage, IReadOnlyList<W
 
     private void SendCommand(Workload workload, Message command, RandomSource random)
     {
-        if (stage.Now >= workload.Until) return;
+        if (host.Now >= workload.Until) return;
         var runningNodes = NodeSet.Empty;
-        foreach (var node in stage.Cluster.AllNodes)
-            if (stage.Facts.IsUp(node))
+        foreach (var node in host.Cluster.AllNodes)
+            if (host.Facts.IsUp(node))
                 runningNodes += node;
         foreach (var node in NodeSelectorResolver.PickRandom(runningNodes, count: 1, random))
-            stage.Injector.SendCommand(node, command);
-        stage.Schedule(random.DrawTime(workload.Think), () => SendCommand(workload, command, random));
+            host.Injector.SendCommand(node, command);
+        host.Schedule(random.DrawTime(workload.Think), () => SendCommand(workload, command, random));
     }
 }

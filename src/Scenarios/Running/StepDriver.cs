@@ -16,16 +16,16 @@ namespace Ocf.Scenarios;
 /// </remarks>
 internal sealed class StepDriver
 {
-    private readonly IScenarioHost _stage;
+    private readonly IScenarioHost _host;
     private readonly ClaimJudge _judge;
     private readonly StepState[] _steps;
 
-    public StepDriver(IReadOnlyList<Step> steps, IScenarioHost stage, ClaimJudge judge)
+    public StepDriver(IReadOnlyList<Step> steps, IScenarioHost host, ClaimJudge judge)
     {
-        _stage = stage;
+        _host = host;
         _judge = judge;
         _steps =
-            [.. steps.Select(step => new StepState(step, new RandomSource(stage.Choices, "step", $"{step.Index}")))];
+            [.. steps.Select(step => new StepState(step, new RandomSource(host.Choices, "step", $"{step.Index}")))];
     }
 
     /// <summary>The last time at which a step started or ended.</summary>
@@ -39,7 +39,7 @@ internal sealed class StepDriver
                 if (!step.IsDone)
                     return false;
             // A finished step may still have to bring nodes back.
-            var isRecoveryPending = _stage.IsRecoveryPending?.Invoke() == true;
+            var isRecoveryPending = _host.IsRecoveryPending?.Invoke() == true;
             return !isRecoveryPending;
         }
     }
@@ -91,7 +91,7 @@ internal sealed class StepDriver
 
     // The wait also ends if the step is finished meanwhile. Fire then does nothing.
     private void FireWhenTrue(StepState state, Condition condition) =>
-        _stage.RunWhen(() => state.IsDone || condition.Holds(_stage.Facts), () => FireAfterDelay(state));
+        _host.RunWhen(() => state.IsDone || condition.Holds(_host.Facts), () => FireAfterDelay(state));
 
     private void FireAfterDelay(StepState state)
     {
@@ -106,11 +106,11 @@ internal sealed class StepDriver
     /// </summary>
     private NodeId FindNodeInTransition(StepState state)
     {
-        if (state.IsDone || _stage.Facts is not ITransitionTruth truth) return default;
+        if (state.IsDone || _host.Facts is not ITransitionTruth truth) return default;
         foreach (var transition in Transition.FindReferencedBy(state.Step.Trigger.When))
             if (truth.NodesAt(transition) is { IsEmpty: false } nodes)
                 return nodes.Lowest;
-        return _stage.Cluster.AllNodes.Lowest;
+        return _host.Cluster.AllNodes.Lowest;
     }
 
     /// <summary>
@@ -127,7 +127,7 @@ internal sealed class StepDriver
     }
 
     private void Schedule(StepState state, SpanDistribution delay, Action action) =>
-        _stage.Schedule(state.RandomSource.DrawTime(delay), action);
+        _host.Schedule(state.RandomSource.DrawTime(delay), action);
 
     /// <summary>Performs one repetition of a step, and schedules the next one.</summary>
     /// <remarks><paramref name="node"/> is the value of <c>$node</c> in the step.</remarks>
@@ -143,7 +143,7 @@ internal sealed class StepDriver
         }
 
         state.FireCount++;
-        LastActivity = _stage.Now;
+        LastActivity = _host.Now;
         state.IsLastExecution = repeat is null || repeat.Times == state.FireCount;
 
         // A repetition that 'chance' skips still counts, and may be the one that finishes the step.
@@ -158,14 +158,14 @@ internal sealed class StepDriver
     {
         state.ActiveExecutions++;
         // Stop waiting for an earlier step to bring nodes back, because this step may mean to leave the cluster down.
-        _stage.IsRecoveryPending = null;
-        _stage.NotifyChanged();
-        _judge.StepRan(state.Step.Index, _stage.Now);
-        StepExecution.Start(_stage, state.Step, state.RandomSource, node, OnDone, _judge.RecordDecision);
+        _host.IsRecoveryPending = null;
+        _host.NotifyChanged();
+        _judge.StepRan(state.Step.Index, _host.Now);
+        StepExecution.Start(_host, state.Step, state.RandomSource, node, OnDone, _judge.RecordDecision);
 
         void OnDone()
         {
-            LastActivity = _stage.Now;
+            LastActivity = _host.Now;
             state.ActiveExecutions--;
             if (state is { IsLastExecution: true, ActiveExecutions: 0 }) Finish(state);
         }
@@ -200,15 +200,15 @@ internal sealed class StepDriver
         }
 
         // The condition must become false before it can trigger the step again.
-        _stage.RunWhen(() => state.IsDone || !condition.Holds(_stage.Facts), () => FireWhenTrue(state, condition));
+        _host.RunWhen(() => state.IsDone || !condition.Holds(_host.Facts), () => FireWhenTrue(state, condition));
     }
 
     private void Finish(StepState state)
     {
         if (state.IsDone) return;
         state.IsDone = true;
-        _stage.NotifyChanged();
-        _judge.StepDone(state.Step.Index, _stage.Now);
+        _host.NotifyChanged();
+        _judge.StepDone(state.Step.Index, _host.Now);
         if (state.Step.Verb.Kind.HoldsUp) Arm(state.Step.Index + 1);
 
         // The steps that repeat during this one end with it, unless they are in the middle of an execution.

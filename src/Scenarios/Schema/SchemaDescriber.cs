@@ -9,11 +9,11 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class SchemaDescriber(JsonElement root)
 {
-    private readonly Queue<string> _undocumented = new();
-    private readonly List<string> _linked = [];
+    private readonly Queue<string> _undocumentedDefinitions = new();
+    private readonly List<string> _linkedDefinitions = [];
 
     /// <summary>Dequeues the next definition that was linked to and is not documented yet.</summary>
-    public bool TryDequeueDefinition([NotNullWhen(true)] out string? name) => _undocumented.TryDequeue(out name);
+    public bool TryDequeueDefinition([NotNullWhen(true)] out string? name) => _undocumentedDefinitions.TryDequeue(out name);
 
     public JsonElement GetDefinition(string name) => root.GetProperty("definitions").GetProperty(name);
 
@@ -70,8 +70,8 @@ internal sealed class SchemaDescriber(JsonElement root)
     }
 
     private string DescribeObject(JsonElement element) =>
-        element.TryGetProperty("additionalProperties", out var each) && each.ValueKind == JsonValueKind.Object
-            ? $"mapping of names to {DescribeType(each)}"
+        element.TryGetProperty("additionalProperties", out var valueSchema) && valueSchema.ValueKind == JsonValueKind.Object
+            ? $"mapping of names to {DescribeType(valueSchema)}"
             : "mapping";
 
     /// <summary>Formats a default or an example as it would be written in a scenario file.</summary>
@@ -86,10 +86,10 @@ internal sealed class SchemaDescriber(JsonElement root)
 
     private string LinkToDefinition(string name)
     {
-        if (!_linked.Contains(name))
+        if (!_linkedDefinitions.Contains(name))
         {
-            _linked.Add(name);
-            _undocumented.Enqueue(name);
+            _linkedDefinitions.Add(name);
+            _undocumentedDefinitions.Enqueue(name);
         }
 
         // The fault kinds are documented under a heading that is not their definition's name.

@@ -21,7 +21,7 @@ internal static class SeedsReader
     private static SeedSet ReadFromAndCount(ValueReader values, MappingReader seeds)
     {
         var from = seeds.Get("from") is { } first ? ReadRange(values, first).First : 1;
-        var count = values.Number(seeds.Require("count"), "'count'", otherwise: 1, least: 1, most: 1_000_000_000);
+        var count = values.Number(seeds.Require("count"), "'count'", otherwise: 1, min: 1, max: 1_000_000_000);
         seeds.Finish();
         return new SeedSet([new SeedRange(from, (ulong)count)]);
     }

@@ -95,9 +95,9 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
     private TimeSpan DrawLogUniformDuration(int minMs, int maxMs)
     {
         // Count how often the minimum can be doubled without exceeding the maximum.
-        var doublings = 0;
-        while ((long)minMs << (doublings + 1) <= maxMs) doublings++;
-        var lowerMs = (long)minMs << (int)below(doublings + 1);
+        var maxDoublings = 0;
+        while ((long)minMs << (maxDoublings + 1) <= maxMs) maxDoublings++;
+        var lowerMs = (long)minMs << (int)below(maxDoublings + 1);
         return TimeSpan.FromMilliseconds(Math.Min(Between(lowerMs, lowerMs * 2), maxMs));
     }
 

@@ -46,10 +46,10 @@ internal interface IScenarioHost
     Action OnVerbStarting(Verb verb, Step step, Action onDone);
 
     /// <summary>Records how a verb was resolved in this run, before it is executed.</summary>
-    void RecordDecision(ResolvedVerb decision);
+    void RecordDecision(ResolvedVerb resolvedVerb);
 
     /// <summary>Does something to the scenario's <c>other-cluster</c>.</summary>
-    void RunOnOtherCluster(Action<IScenarioHost> act);
+    void RunOnOtherCluster(Action<IScenarioHost> action);
 
     /// <summary>Fails the run, because a step could not be completed.</summary>
     void Fail(string reason);

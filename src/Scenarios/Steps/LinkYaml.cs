@@ -33,16 +33,16 @@ internal static class LinkYaml
     }
 
     /// <summary>Reads a link rule: its endpoints and the properties that it changes.</summary>
-    public static LinkRule? ReadRule(VerbParseContext reading, MappingReader link)
+    public static LinkRule? ReadRule(VerbParseContext context, MappingReader link)
     {
-        var from = reading.ReadNodes(link.Get("from"), "'from'") ?? NodeSelector.All;
-        var to = reading.ReadNodes(link.Get("to"), "'to'") ?? NodeSelector.All;
-        var bothWays = reading.Values.Flag(link.Get("both-ways"), "'both-ways'", otherwise: false);
-        var change = ReadChange(reading.Values, link);
+        var from = context.ReadNodes(link.Get("from"), "'from'") ?? NodeSelector.All;
+        var to = context.ReadNodes(link.Get("to"), "'to'") ?? NodeSelector.All;
+        var bothWays = context.Values.Flag(link.Get("both-ways"), "'both-ways'", otherwise: false);
+        var change = ReadChange(context.Values, link);
         link.Finish();
-        RejectSelfLink(reading, link.Mapping, from, to);
+        RejectSelfLink(context, link.Mapping, from, to);
         if (change != LinkChange.None) return new LinkRule(from, to, bothWays, change);
-        reading.ReportError(
+        context.ReportError(
             link.Mapping.Place,
             Codes.MissingKey,
             $"{link.Where} changes nothing; give it latency, loss, duplicate, reorder, corrupt, bandwidth or "
@@ -50,14 +50,14 @@ internal static class LinkYaml
         return null;
     }
 
-    public static void RejectSelfLink(VerbParseContext reading, YamlNode place, NodeSelector? from, NodeSelector? to)
+    public static void RejectSelfLink(VerbParseContext context, YamlNode location, NodeSelector? from, NodeSelector? to)
     {
         var isSameSingleNode = from is { Choices: [{ Kind: ChoiceKind.Named, Nodes: { Count: 1 } source }] }
             && to is { Choices: [{ Kind: ChoiceKind.Named, Nodes: var target }] }
             && source == target;
         if (isSameSingleNode)
-            reading.ReportError(
-                place.Place, Codes.Contradiction, "'from' and 'to' are the same node, and a node always hears itself");
+            context.ReportError(
+                location.Place, Codes.Contradiction, "'from' and 'to' are the same node, and a node always hears itself");
     }
 
     public static YamlMapping WriteRule(SelectorWriter nodes, LinkRule rule) =>

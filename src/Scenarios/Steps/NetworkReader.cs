@@ -15,9 +15,9 @@ internal static class NetworkReader
             defaultLink.Finish();
         }
 
-        var reading = new VerbParseContext(context, "links", inRolling: false, duration: null);
+        var parseContext = new VerbParseContext(context, "links", inRolling: false, duration: null);
         foreach (var item in context.Values.List(network.Get("links"), "'links'"))
-            if (context.Values.Mapping(item, "a link") is { } link && LinkYaml.ReadRule(reading, link) is { } rule)
+            if (context.Values.Mapping(item, "a link") is { } link && LinkYaml.ReadRule(parseContext, link) is { } rule)
                 links.Add(RequireNamedEndpoints(context, item, rule) with { Line = item.Place.Line });
         network.Finish();
         return new NetworkModel(quality, links) { Line = defaultNode?.Place.Line ?? 0 };

@@ -4,11 +4,11 @@ namespace Ocf.Scenarios;
 
 /// <summary>Resolves the node selectors of a verb to concrete nodes at the moment when its step runs.</summary>
 /// <param name="loopNode">The value of <c>$node</c>.</param>
-internal sealed class NodeSelectorResolver(IScenarioHost stage, RandomSource random, NodeId loopNode)
+internal sealed class NodeSelectorResolver(IScenarioHost host, RandomSource random, NodeId loopNode)
 {
-    private readonly NodeSet _all = stage.Cluster.AllNodes;
+    private readonly NodeSet _allNodes = host.Cluster.AllNodes;
 
-    public NodeSet All => _all;
+    public NodeSet All => _allNodes;
 
     public RandomSource RandomSource => random;
 
@@ -16,14 +16,14 @@ internal sealed class NodeSelectorResolver(IScenarioHost stage, RandomSource ran
     public bool AffectsNoNode { get; private set; }
 
     /// <summary>Resolves a selector for a verb that affects only nodes whose daemon is running.</summary>
-    public NodeSelector ResolveRunning(NodeSelector nodes) => ResolveAndRecordEffect(nodes, stage.Facts.IsUp);
+    public NodeSelector ResolveRunning(NodeSelector nodes) => ResolveAndRecordEffect(nodes, host.Facts.IsUp);
 
     /// <summary>Resolves a selector for a verb that affects only nodes that have power.</summary>
-    public NodeSelector ResolvePowered(NodeSelector nodes) => ResolveAndRecordEffect(nodes, stage.Facts.HasPower);
+    public NodeSelector ResolvePowered(NodeSelector nodes) => ResolveAndRecordEffect(nodes, host.Facts.HasPower);
 
-    public NodeSelector ResolveUnpowered(NodeSelector nodes) => Resolve(nodes, node => !stage.Facts.HasPower(node));
+    public NodeSelector ResolveUnpowered(NodeSelector nodes) => Resolve(nodes, node => !host.Facts.HasPower(node));
 
-    public NodeSelector ResolveStandby(NodeSelector nodes) => Resolve(nodes, stage.Facts.IsStandby);
+    public NodeSelector ResolveStandby(NodeSelector nodes) => Resolve(nodes, host.Facts.IsStandby);
 
     /// <summary>Resolves a selector for a verb that affects a node in any state.</summary>
     public NodeSelector ResolveAny(NodeSelector nodes) => Resolve(nodes, _ => true);
@@ -56,9 +56,9 @@ internal sealed class NodeSelectorResolver(IScenarioHost stage, RandomSource ran
     /// <summary>Returns the running coordinator of the first view with quorum, or an empty set.</summary>
     public NodeSet FindCoordinator()
     {
-        foreach (var node in _all)
-            if (stage.Facts.Quorate(node) && stage.Facts.ViewOf(node) is { } view
-                && stage.Facts.IsUp(view.Coordinator))
+        foreach (var node in _allNodes)
+            if (host.Facts.Quorate(node) && host.Facts.ViewOf(node) is { } view
+                && host.Facts.IsUp(view.Coordinator))
                 return NodeSet.Of(view.Coordinator);
         return NodeSet.Empty;
     }
@@ -83,28 +83,28 @@ internal sealed class NodeSelectorResolver(IScenarioHost stage, RandomSource ran
     private NodeSelector ResolveAndRecordEffect(NodeSelector nodes, Predicate<NodeId> isAffected)
     {
         var selected = Choose(nodes, isAffected);
-        AffectsNoNode = Where(selected, isAffected).IsEmpty;
+        AffectsNoNode = FilterNodes(selected, isAffected).IsEmpty;
         return NodeSelector.Of(selected);
     }
 
     private NodeSet Choose(NodeChoice choice, Predicate<NodeId> isAffected) => choice.Kind switch
     {
         ChoiceKind.Named => choice.Nodes,
-        ChoiceKind.All => _all,
-        ChoiceKind.Any => PickRandom(Where(_all, isAffected), count: 1, random),
-        ChoiceKind.Random => PickRandom(_all, count: 1, random),
-        ChoiceKind.Minority => PickRandom(_all, (_all.Count - 1) / 2, random),
-        ChoiceKind.Majority => PickRandom(_all, _all.Count / 2 + 1, random),
+        ChoiceKind.All => _allNodes,
+        ChoiceKind.Any => PickRandom(FilterNodes(_allNodes, isAffected), count: 1, random),
+        ChoiceKind.Random => PickRandom(_allNodes, count: 1, random),
+        ChoiceKind.Minority => PickRandom(_allNodes, (_allNodes.Count - 1) / 2, random),
+        ChoiceKind.Majority => PickRandom(_allNodes, _allNodes.Count / 2 + 1, random),
         ChoiceKind.Coordinator => FindCoordinator(),
-        ChoiceKind.Owner => stage.Facts.ActiveOn(choice.Resource),
-        ChoiceKind.Primary => stage.Facts.PromotedOn(choice.Resource),
-        ChoiceKind.AnyOwner => PickRandom(stage.Facts.ActiveOn(choice.Resource), count: 1, random),
-        ChoiceKind.AnyPrimary => PickRandom(stage.Facts.PromotedOn(choice.Resource), count: 1, random),
+        ChoiceKind.Owner => host.Facts.ActiveOn(choice.Resource),
+        ChoiceKind.Primary => host.Facts.PromotedOn(choice.Resource),
+        ChoiceKind.AnyOwner => PickRandom(host.Facts.ActiveOn(choice.Resource), count: 1, random),
+        ChoiceKind.AnyPrimary => PickRandom(host.Facts.PromotedOn(choice.Resource), count: 1, random),
         ChoiceKind.LoopNode => NodeSet.Of(loopNode),
         _ => throw new InvariantViolation($"the choice {choice.Kind} is not implemented"),
     };
 
-    private static NodeSet Where(NodeSet nodes, Predicate<NodeId> isAffected)
+    private static NodeSet FilterNodes(NodeSet nodes, Predicate<NodeId> isAffected)
     {
         var chosen = NodeSet.Empty;
         foreach (var node in nodes)

@@ -12,9 +12,9 @@ namespace Ocf.Scenarios;
 /// The time after which the verb is undone. Null if it is never undone, or undoes itself.
 /// </param>
 internal sealed class StepExecution(
-    IScenarioHost stage, Step step, RandomSource random, NodeId loopNode, SpanDistribution? duration)
+    IScenarioHost host, Step step, RandomSource random, NodeId loopNode, SpanDistribution? duration)
 {
-    public IScenarioHost Stage => stage;
+    public IScenarioHost Host => host;
 
     public RandomSource RandomSource => random;
 
@@ -23,40 +23,40 @@ internal sealed class StepExecution(
     public SpanDistribution? Duration => duration;
 
     /// <summary>Receives each verb of the step once it is resolved. The host receives it too.</summary>
-    private Action<ResolvedVerb>? OnDecision { get; init; }
+    private Action<ResolvedVerb>? OnResolved { get; init; }
 
     /// <summary>Executes the verb of a step.</summary>
     /// <param name="onDone">Called when the verb has ended.</param>
-    /// <param name="onDecision">Receives each verb of the step once it is resolved.</param>
+    /// <param name="onResolved">Receives each verb of the step once it is resolved.</param>
     public static void Start(
-        IScenarioHost stage, Step step, RandomSource random, NodeId loopNode, Action onDone,
-        Action<ResolvedVerb>? onDecision = null) =>
-        new StepExecution(stage, step, random, loopNode, step.For) { OnDecision = onDecision }.Start(step.Verb, onDone);
+        IScenarioHost host, Step step, RandomSource random, NodeId loopNode, Action onDone,
+        Action<ResolvedVerb>? onResolved = null) =>
+        new StepExecution(host, step, random, loopNode, step.For) { OnResolved = onResolved }.Start(step.Verb, onDone);
 
     /// <summary>Executes another verb as part of this one.</summary>
     public void Execute(Verb verb, SpanDistribution? duration, Action onDone) =>
-        new StepExecution(stage, step, random, loopNode: default, duration) { OnDecision = OnDecision }
+        new StepExecution(host, step, random, loopNode: default, duration) { OnResolved = OnResolved }
             .Start(verb, onDone);
 
     /// <summary>Executes another verb in place of this one, on another cluster.</summary>
     public void ExecuteOn(IScenarioHost other, Verb verb, Action onDone) =>
-        new StepExecution(other, step, random, loopNode: default, duration) { OnDecision = OnDecision }
+        new StepExecution(other, step, random, loopNode: default, duration) { OnResolved = OnResolved }
             .Start(verb, onDone);
 
     /// <summary>Resolves the verb to concrete verbs, and reports the result to the host.</summary>
     public ResolvedVerb Resolve(Verb verb)
     {
-        var resolver = new NodeSelectorResolver(stage, random, loopNode);
+        var resolver = new NodeSelectorResolver(host, random, loopNode);
         var actions = verb.Resolve(resolver);
-        TimeSpan? span = duration is null ? null : random.DrawTime(duration);
-        var decision = new ResolvedVerb(verb, actions, span, step, resolver.AffectsNoNode);
+        TimeSpan? undoAfter = duration is null ? null : random.DrawTime(duration);
+        var resolved = new ResolvedVerb(verb, actions, undoAfter, step, resolver.AffectsNoNode);
 
         // By default a verb has an effect if it affects some node. The first concrete verb may have its own test.
-        if (actions is [var action, ..] && action.HasEffectOn(stage.Facts) is { } hasEffect)
-            decision = decision with { HasEffect = hasEffect };
-        stage.RecordDecision(decision);
-        OnDecision?.Invoke(decision);
-        return decision;
+        if (actions is [var action, ..] && action.HasEffectOn(host.Facts) is { } hasEffect)
+            resolved = resolved with { HasEffect = hasEffect };
+        host.RecordDecision(resolved);
+        OnResolved?.Invoke(resolved);
+        return resolved;
     }
 
     /// <summary>
@@ -64,15 +64,15 @@ internal sealed class StepExecution(
     /// </summary>
     public void ExecuteForDuration(DirectVerb verb, Action onDone)
     {
-        var decision = Resolve(verb);
-        var undo = Execute(decision);
-        if (decision.For is not { } span)
+        var resolved = Resolve(verb);
+        var undo = Execute(resolved);
+        if (resolved.For is not { } undoAfter)
         {
             onDone();
             return;
         }
 
-        stage.Schedule(span, () =>
+        host.Schedule(undoAfter, () =>
         {
             undo();
             onDone();
@@ -83,8 +83,8 @@ internal sealed class StepExecution(
     /// <returns>An action that undoes the verb.</returns>
     public Action ExecuteUntilUndone(DirectVerb verb)
     {
-        stage.NotifyChanged();
-        var onDone = stage.OnVerbStarting(verb, step, () => { });
+        host.NotifyChanged();
+        var onDone = host.OnVerbStarting(verb, step, () => { });
         var undo = Execute(Resolve(verb));
 
         // The combined delegate undoes the verb, and then tells the host that the verb has ended.
@@ -92,13 +92,13 @@ internal sealed class StepExecution(
     }
 
     /// <summary>Executes the resolved verbs, and returns one delegate that undoes them all.</summary>
-    private Action Execute(ResolvedVerb decision)
+    private Action Execute(ResolvedVerb resolved)
     {
-        Action undo = stage.NotifyChanged;
-        foreach (var action in decision.Actions)
+        Action undo = host.NotifyChanged;
+        foreach (var action in resolved.Actions)
         {
             Invariant.That(action is DirectVerb);
-            undo += ((DirectVerb)action).Execute(stage);
+            undo += ((DirectVerb)action).Execute(host);
         }
 
         return undo;
@@ -106,8 +106,8 @@ internal sealed class StepExecution(
 
     private void Start(Verb verb, Action onDone)
     {
-        stage.NotifyChanged();
-        onDone = stage.OnVerbStarting(verb, step, onDone);
+        host.NotifyChanged();
+        onDone = host.OnVerbStarting(verb, step, onDone);
         verb.Run(this, onDone);
     }
 }

@@ -52,7 +52,7 @@ internal sealed class StepReader(ScenarioReadContext context)
         for (var i = 0; i < items.Count; i++)
         {
             if (context.Values.Mapping(items[i], $"step {i + 1} of 'each'") is not { } reader) continue;
-            var after = context.Values.Span(reader.Get("after"), "'after'") ?? SpanDistribution.Zero;
+            var delay = context.Values.Span(reader.Get("after"), "'after'") ?? SpanDistribution.Zero;
             var verb = new VerbReader(context, inRolling: true).Read(reader);
             // Getting a key marks it as known. A note is only for the reader of the file.
             reader.Get("note");
@@ -63,7 +63,7 @@ internal sealed class StepReader(ScenarioReadContext context)
                     new Step(
                         i,
                         Id: "",
-                        new Trigger(At: null, after, When: null),
+                        new Trigger(At: null, delay, When: null),
                         Repeat: null,
                         parsed.For,
                         parsed.Verb,
@@ -112,11 +112,11 @@ internal sealed class StepReader(ScenarioReadContext context)
         var when = ConditionBinder.Read(context.Values, whenNode, "'when'", context.Names);
 
         // 'after' and 'when' may be combined with each other, but not with 'at'.
-        if (atNode is not null && (afterNode ?? whenNode) is { } other)
+        if (atNode is not null && (afterNode ?? whenNode) is { } conflictingNode)
             context.ReportError(
-                other.Place,
+                conflictingNode.Place,
                 Codes.Contradiction,
-                $"{step.Where} has 'at' and '{(other == afterNode ? "after" : "when")}'; a step begins in one way "
+                $"{step.Where} has 'at' and '{(conflictingNode == afterNode ? "after" : "when")}'; a step begins in one way "
                 + "only");
         var hasTriggerKey = atNode is not null || afterNode is not null || whenNode is not null;
         var repeatsDuringStep = repeat is { During: >= 0 } || step.Mapping.Find("during") is not null;
@@ -163,7 +163,7 @@ internal sealed class StepReader(ScenarioReadContext context)
         var once = context.Values.Flag(onceNode, "'once'", otherwise: true);
         var times = timesNode is null
             ? (int?)null
-            : context.Values.Number(timesNode, "'times'", otherwise: 1, least: 1, most: 1_000_000);
+            : context.Values.Number(timesNode, "'times'", otherwise: 1, min: 1, max: 1_000_000);
         if (every is { First.Ticks: 0 } && everyNode is not null)
             context.ReportError(everyNode.Place, Codes.OutOfBounds, "'every' must be longer than zero");
         if (timesNode is not null && everyNode is null && once)

@@ -72,7 +72,7 @@ internal sealed class VerbParseContext(
     /// <summary>Reads <c>count</c>, the number of times that something fails. Null means every time.</summary>
     public int? ReadCount(MappingReader fault) =>
         fault.Get("count") is { } node
-            ? Values.Number(node, "'count'", otherwise: 1, least: 1, most: 1_000_000)
+            ? Values.Number(node, "'count'", otherwise: 1, min: 1, max: 1_000_000)
             : null;
 
     /// <summary>Reads <c>takes</c>, the duration of a slow operation.</summary>

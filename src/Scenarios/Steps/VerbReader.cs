@@ -32,10 +32,10 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
         if (verbEntries is not [var (key, value)] || _verbs.Find(key.Value) is not { } kind)
             return ReportMissingVerb(step);
         var duration = context.Values.Span(step.Get("for"), "'for'");
-        var reading = new VerbParseContext(context, kind.Name, inRolling, duration, waitsForTransition);
-        var parsedVerb = kind.Read(reading, value);
-        ValidateForKey(step, key, kind, reading.Duration, parsedVerb);
-        return parsedVerb is null ? null : (parsedVerb, reading.Duration);
+        var parseContext = new VerbParseContext(context, kind.Name, inRolling, duration, waitsForTransition);
+        var parsedVerb = kind.Read(parseContext, value);
+        ValidateForKey(step, key, kind, parseContext.Duration, parsedVerb);
+        return parsedVerb is null ? null : (parsedVerb, parseContext.Duration);
     }
 
     /// <summary>Reports each verb that is not supported yet, and returns whether the step has any.</summary>
@@ -73,9 +73,9 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
 
     /// <summary>Checks that the step has a <c>for</c> key if its verb needs one, and none if it forbids it.</summary>
     private void ValidateForKey(
-        MappingReader step, YamlScalar key, VerbKind kind, SpanDistribution? duration, Verb? parsedVerb)
+        MappingReader step, YamlScalar verbKey, VerbKind kind, SpanDistribution? duration, Verb? parsedVerb)
     {
-        var place = step.Mapping.Entries.FirstOrDefault(entry => entry.Key.Value == "for")?.Key.Place ?? key.Place;
+        var place = step.Mapping.Entries.FirstOrDefault(entry => entry.Key.Value == "for")?.Key.Place ?? verbKey.Place;
         if (duration is not null && kind.For == UseOfFor.DownFor)
             context.ReportError(
                 place,
@@ -84,6 +84,6 @@ internal sealed class VerbReader(ScenarioReadContext context, bool inRolling, bo
         if (duration is not null && kind.For == UseOfFor.Refused)
             context.ReportError(place, Codes.Contradiction, $"'{kind}' cannot be undone, so it takes no 'for'");
         if (duration is null && parsedVerb is not null && kind.For == UseOfFor.Needed)
-            context.ReportError(key.Place, Codes.MissingKey, $"'{kind}' lacks 'for': {kind.ForSays}");
+            context.ReportError(verbKey.Place, Codes.MissingKey, $"'{kind}' lacks 'for': {kind.ForSays}");
     }
 }

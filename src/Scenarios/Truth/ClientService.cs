@@ -48,11 +48,11 @@ internal sealed class ClientService(
     public bool ShouldRun(ITruth truth)
     {
         return addresses.All(IsEnabled) && replicas.Any(
-            replica => IsEnabled(replica.OwnMembers) && replica.Dependencies.All(need => need.AnyOf.Any(IsEnabled)));
+            replica => IsEnabled(replica.OwnMembers) && replica.Dependencies.All(dependency => dependency.AnyOf.Any(IsEnabled)));
 
         bool IsEnabled(GroupPrefix part) => truth.IsWanted(part.Group.Index);
     }
 
     private static IEnumerable<GroupPrefix> GetReplicaParts(ServiceReplica replica) =>
-        replica.Dependencies.SelectMany(need => need.AnyOf).Prepend(replica.OwnMembers);
+        replica.Dependencies.SelectMany(dependency => dependency.AnyOf).Prepend(replica.OwnMembers);
 }

@@ -22,7 +22,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     private static readonly TimeSpan DiskSpaceReactionTime = TimeSpan.FromMinutes(1);
 
     // The commands about each group, by group index.
-    private readonly List<GroupCommands> _groups = [];
+    private readonly List<GroupCommands> _commandsByGroup = [];
     private readonly RecentCauseTracker _standby = new(settling);
     private readonly RecentCauseTracker _locked = new(settling);
     private readonly RecentCauseTracker _diskFull = new(settling);
@@ -33,7 +33,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     private readonly RecentCauseTracker _inMaintenance = new(settling);
 
     // The nodes that may have become available again, such as by the end of a standby.
-    private readonly RecentCauseTracker _freed = new(settling);
+    private readonly RecentCauseTracker _availableAgain = new(settling);
 
     // The pending leaves, each with the incarnation that was asked to leave.
     private readonly List<(NodeId Node, int Incarnation)> _pendingLeaves = [];
@@ -42,9 +42,9 @@ internal sealed class CommandHistory(SettlingTracker settling)
     private readonly List<(int Group, long Until)> _expiringCommands = [];
 
     // The indexes of the groups that are unmanaged now.
-    private readonly HashSet<int> _unmanaged = [];
+    private readonly HashSet<int> _unmanagedGroups = [];
 
-    public bool IsAnyUnmanaged => _unmanaged.Count > 0;
+    public bool IsAnyUnmanaged => _unmanagedGroups.Count > 0;
 
     /// <summary>The last time at which a command, an edit or an expiring lifetime affected any group.</summary>
     public long ChangedAt
@@ -52,15 +52,15 @@ internal sealed class CommandHistory(SettlingTracker settling)
         get
         {
             // A recently full disk counts as a change that is still going on.
-            var last = _diskFull.Nodes.IsEmpty ? -1 : settling.Now;
-            foreach (var group in _groups) last = Math.Max(last, group.ChangedAt);
+            var last = _diskFull.ActiveOrRecent.IsEmpty ? -1 : settling.Now;
+            foreach (var group in _commandsByGroup) last = Math.Max(last, group.ChangedAt);
             return last;
         }
     }
 
     /// <summary>Whether some group or node is unmanaged or in maintenance, or recently was.</summary>
     public bool MayHaveUnmanagedResources =>
-        IsAnyUnmanaged || !_inMaintenance.Nodes.IsEmpty || _groups.Exists(each => settling.IsRecent(each.ManagedAt));
+        IsAnyUnmanaged || !_inMaintenance.ActiveOrRecent.IsEmpty || _commandsByGroup.Exists(each => settling.IsRecent(each.ManagedAt));
 
     /// <summary>The nodes that a command has put in standby.</summary>
     public NodeSet Standby => _standby.Active;
@@ -69,18 +69,18 @@ internal sealed class CommandHistory(SettlingTracker settling)
     public NodeSet Leaving => _leaving.Active;
 
     /// <summary>The nodes that may have become available to all groups.</summary>
-    public NodeSet FreedNodes => _freed.Nodes;
+    public NodeSet FreedNodes => _availableAgain.ActiveOrRecent;
 
     /// <summary>The nodes from which all groups are to move.</summary>
     public NodeSet NodesToEvacuate =>
-        _standby.Nodes | _locked.Nodes | _diskFull.Nodes | _leaving.Nodes | _draining.Nodes;
+        _standby.ActiveOrRecent | _locked.ActiveOrRecent | _diskFull.ActiveOrRecent | _leaving.ActiveOrRecent | _draining.ActiveOrRecent;
 
     /// <summary>Returns the nodes from which a current or recent command or edit may move the group.</summary>
     public NodeSet GetNodesToVacate(int group)
     {
         var commands = GetGroupCommands(group);
-        return NodesToEvacuate | commands.Disabled.Nodes | commands.Banned.Nodes | commands.Moved.Nodes
-            | commands.Unpreferred.Nodes;
+        return NodesToEvacuate | commands.Disabled.ActiveOrRecent | commands.Banned.ActiveOrRecent | commands.Moved.ActiveOrRecent
+            | commands.LessPreferred.ActiveOrRecent;
     }
 
     /// <summary>Whether a command or an edit has recently been about the group.</summary>
@@ -91,7 +91,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     /// yet.
     /// </summary>
     public bool WasRecentlyUnmanaged(int group, NodeId node) =>
-        _inMaintenance.Nodes.Contains(node) || _unmanaged.Contains(group)
+        _inMaintenance.ActiveOrRecent.Contains(node) || _unmanagedGroups.Contains(group)
             || settling.IsRecent(GetGroupCommands(group).ManagedAt);
 
     /// <summary>Ends the leaves that have completed, and the moves and bans that have expired.</summary>
@@ -109,7 +109,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
         else if (action is OperatorAction.Unstandby) _standby.SetActive(_standby.Active - node);
         else if (action is OperatorAction.Unlock) _locked.SetActive(_locked.Active - node);
         if (action is OperatorAction.Unstandby or OperatorAction.Unlock or OperatorAction.Unmaintenance)
-            _freed.Mark(NodeSet.Of(node));
+            _availableAgain.RecordCauseEnded(NodeSet.Of(node));
         if (action is OperatorAction.Maintenance) _inMaintenance.SetActive(_inMaintenance.Active + node);
         if (action is OperatorAction.Unmaintenance) _inMaintenance.SetActive(_inMaintenance.Active - node);
         if (action is not OperatorAction.Leave) return;
@@ -130,7 +130,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
                 break;
             case OperatorAction.Restart or OperatorAction.Reload:
                 // These stop the group only for a moment.
-                commands.Disabled.Mark(allNodes);
+                commands.Disabled.RecordCauseEnded(allNodes);
                 break;
             case OperatorAction.Ban:
                 commands.Banned.SetActive(commands.Banned.Active + node);
@@ -143,22 +143,22 @@ internal sealed class CommandHistory(SettlingTracker settling)
                 commands.MoveExpiresAt = expiresAt;
                 break;
             case OperatorAction.Switchover or OperatorAction.ForcePromote:
-                commands.Moved.Mark(allNodes - node);
+                commands.Moved.RecordCauseEnded(allNodes - node);
                 break;
             case OperatorAction.Unmove:
                 commands.Banned.SetActive(NodeSet.Empty);
                 commands.Moved.SetActive(NodeSet.Empty);
                 break;
             case OperatorAction.Unmanage:
-                _unmanaged.Add(group);
+                _unmanagedGroups.Add(group);
                 break;
             case OperatorAction.Manage:
-                _unmanaged.Remove(group);
+                _unmanagedGroups.Remove(group);
                 commands.ManagedAt = settling.Now;
                 break;
             default:
                 // Any other command, such as a cleanup, may free a node that a failure has put in standby.
-                _freed.Mark(allNodes);
+                _availableAgain.RecordCauseEnded(allNodes);
                 break;
         }
     }
@@ -166,7 +166,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
     /// <summary>Sets the nodes whose removal from the cluster is in progress.</summary>
     public void OnDraining(NodeSet nodes)
     {
-        _freed.Mark(_draining.Active - nodes);
+        _availableAgain.RecordCauseEnded(_draining.Active - nodes);
         _draining.SetActive(nodes);
     }
 
@@ -174,27 +174,27 @@ internal sealed class CommandHistory(SettlingTracker settling)
     public void OnEdited(int group, NodeSet nodes)
     {
         GetGroupCommands(group).ChangedAt = settling.Now;
-        GetGroupCommands(group).Disabled.Mark(nodes);
+        GetGroupCommands(group).Disabled.RecordCauseEnded(nodes);
     }
 
     /// <summary>
     /// Records an edit that makes the group prefer another node to the given ones, or that ends this preference.
     /// </summary>
-    public void OnPreference(int group, NodeSet others)
+    public void OnPreference(int group, NodeSet lessPreferredNodes)
     {
         GetGroupCommands(group).ChangedAt = settling.Now;
-        GetGroupCommands(group).Unpreferred.SetActive(others);
+        GetGroupCommands(group).LessPreferred.SetActive(lessPreferredNodes);
     }
 
     /// <summary>Records a change of the cluster file, which may make room on any node.</summary>
-    public void OnFileChanged(NodeSet allNodes) => _freed.Mark(allNodes);
+    public void OnFileChanged(NodeSet allNodes) => _availableAgain.RecordCauseEnded(allNodes);
 
     /// <summary>
     /// Records whether a node's disk is full. A full disk justifies moving groups away, just as a standby does.
     /// </summary>
     public void OnDiskSpaceChanged(NodeId node, bool isFull)
     {
-        if (!isFull && _diskFull.Active.Contains(node)) _freed.Mark(NodeSet.Of(node), DiskSpaceReactionTime);
+        if (!isFull && _diskFull.Active.Contains(node)) _availableAgain.RecordCauseEnded(NodeSet.Of(node), DiskSpaceReactionTime);
         _diskFull.SetActive(isFull ? _diskFull.Active + node : _diskFull.Active - node, DiskSpaceReactionTime);
     }
 
@@ -225,8 +225,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
 
     private GroupCommands GetGroupCommands(int group)
     {
-        while (_groups.Count <= group) _groups.Add(new GroupCommands(settling));
-        return _groups[group];
+        while (_commandsByGroup.Count <= group) _commandsByGroup.Add(new GroupCommands(settling));
+        return _commandsByGroup[group];
     }
 
     /// <summary>For each kind of command about one group, the nodes that it makes the group leave.</summary>
@@ -241,7 +241,7 @@ internal sealed class CommandHistory(SettlingTracker settling)
         public RecentCauseTracker Moved { get; } = new(settling);
 
         /// <summary>The nodes that the group may leave because an edit has made it prefer another node.</summary>
-        public RecentCauseTracker Unpreferred { get; } = new(settling);
+        public RecentCauseTracker LessPreferred { get; } = new(settling);
 
         /// <summary>The date at which the last move expires; zero if it does not.</summary>
         public long MoveExpiresAt { get; set; }

@@ -33,11 +33,11 @@ public sealed class ExemptionLog
     internal CommandHistory Commands => field ??= new CommandHistory(Settling);
 
     /// <summary>Tracks which nodes' copies of the replicated state may be behind.</summary>
-    internal ReplicaLagTracker Copies => field ??= new ReplicaLagTracker(Settling);
+    internal ReplicaLagTracker ReplicaLag => field ??= new ReplicaLagTracker(Settling);
 
-    internal QuorumHistory Quorums => field ??= new QuorumHistory(Copies);
+    internal QuorumHistory Quorums => field ??= new QuorumHistory(ReplicaLag);
 
-    internal UnseenNodeTracker Unseen { get; } = new();
+    internal UnseenNodeTracker UnseenNodes { get; } = new();
 
     /// <summary>
     /// The id of the invariant whose checker is running, or null while the test environment runs its own checks.
@@ -76,10 +76,10 @@ public sealed class ExemptionLog
     {
         Settling.Update(truth, changed, Commands);
         Commands.Update(truth);
-        var isLogIntact = Copies.Update(truth);
+        var isLogIntact = ReplicaLag.Update(truth);
         if (isLogIntact) Quorums.ExpectedWinners?.OnLogIntact();
         Quorums.Update(truth, changed);
-        Unseen.Update(truth, changed);
+        UnseenNodes.Update(truth, changed);
     }
 
     /// <summary>Returns whether the exemption would be granted.</summary>

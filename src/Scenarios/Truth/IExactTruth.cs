@@ -159,6 +159,6 @@ public interface IExactTruth : IProgramTruth
     // that no fault affects. The second case does not count while the quorum rule two-node may be in force.
     bool IProgramTruth.OwesAnswers(NodeId node) =>
         WellSince(node) is not null
-        || (Exemptions.Quorums.ExpectedWinners is { MayBeTwoNode: false } oracle
-            && oracle.FaultFreeMembers.Contains(node));
+        || (Exemptions.Quorums.ExpectedWinners is { MayBeTwoNode: false } expectedWinners
+            && expectedWinners.FaultFreeMembers.Contains(node));
 }

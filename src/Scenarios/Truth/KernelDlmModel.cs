@@ -13,7 +13,7 @@ internal sealed class KernelDlmModel(ITruth truth)
     private readonly Resource[] _dlmDaemons = [.. truth.Cluster.Resources.Where(IsDlmDaemon)];
 
     // By observing node: the lost nodes that it knows to be fenced.
-    private readonly NodeSet[] _fenced = new NodeSet[NodeSet.Capacity];
+    private readonly NodeSet[] _fencedByObserver = new NodeSet[NodeSet.Capacity];
 
     // The nodes that take part in the DLM, including lost ones, which may still hold locks.
     private NodeSet _joined;
@@ -55,11 +55,11 @@ internal sealed class KernelDlmModel(ITruth truth)
         var lost = _joined.Where(other => !IsResponsive(other) || (other != node && truth.AreCutForGood(node, other)));
 
         // Only the simulator sees what this node knows. In the lab, assume that it knows of every completed fencing.
-        var knownOff = truth is IServiceTruth exact ? exact.KnownOffOn(node) : lost.Where(truth.Fenced);
+        var knownOff = truth is IServiceTruth simulated ? simulated.KnownOffOn(node) : lost.Where(truth.Fenced);
 
         // Remember a fencing for as long as the fenced node stays lost, even if it is powered on again.
-        _fenced[node.Index] = (_fenced[node.Index] | knownOff) & lost;
-        return _fenced[node.Index] == lost && truth.Quorate(node);
+        _fencedByObserver[node.Index] = (_fencedByObserver[node.Index] | knownOff) & lost;
+        return _fencedByObserver[node.Index] == lost && truth.Quorate(node);
     }
 
     private static bool IsDlmDaemon(Resource resource) => resource.AgentType == "controld";

@@ -22,7 +22,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     private readonly Dictionary<string, LockState> _locks = [];
 
     // The names of the locks that have conflicting holders, exempted for now because one holder is on a frozen node.
-    private readonly SortedSet<string> _contested = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _locksToRecheck = new(StringComparer.Ordinal);
 
     /// <inheritdoc cref="IProgramTruth.MayRevokeLate"/>
     public Predicate<NodeId> MayRevokeLate { get; init; } = _ => false;
@@ -67,7 +67,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         if (MayRevokeLate(node))
         {
             // A frozen node may deliver an old grant, so its token and value are not recorded.
-            var isOld = hasOldToken || (isValueReliable && !state.Allows(DecodeValue(told.Value.Content)));
+            var isOld = hasOldToken || (isValueReliable && !state.AllowsRead(DecodeValue(told.Value.Content)));
             if (isOld && !TryExemptFrozenNode())
                 Blame($"a client on {GetNodeName(holder)} gets '{name}' with an old token or value");
             return;
@@ -120,12 +120,12 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         state.Holders.Remove(holder);
 
         // A holder that ends uncleanly in the middle of a write leaves a value that must not be served as valid.
-        var wasUncleanWholeLock = !isClean && holder.Range is null && !MayRevokeLate(holder.Node);
+        var endedUncleanlyOnWholeLock = !isClean && holder.Range is null && !MayRevokeLate(holder.Node);
 
         // A pending value counts as unfinished only if it is newer than the stored one. Otherwise it has taken effect:
         // another client has read it before its writer received the confirmation.
         var mayHaveUnfinishedWrite = holder.Rights.IsSoleWriter || holder.PendingValue > state.Value;
-        state.IsValueInvalidated |= wasUncleanWholeLock && mayHaveUnfinishedWrite;
+        state.IsValueInvalidated |= endedUncleanlyOnWholeLock && mayHaveUnfinishedWrite;
 
         // The value lives only while somebody holds the lock, and holders on frozen nodes may have lost it.
         state.MayHaveLostValue |= state.Holders.TrueForAll(each => MayRevokeLate(each.Node));
@@ -140,9 +140,9 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     /// </summary>
     internal string? FindViolation()
     {
-        if (_contested.Count == 0) return Offence;
-        var names = _contested.ToArray();
-        _contested.Clear();
+        if (_locksToRecheck.Count == 0) return Offence;
+        var names = _locksToRecheck.ToArray();
+        _locksToRecheck.Clear();
         foreach (var name in names)
         foreach (var holder in _locks[name].Holders)
             CheckConflicts(name, holder);
@@ -159,7 +159,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             var isAnyFrozen =
                 otherHolder.Node != holder.Node && (MayRevokeLate(otherHolder.Node) || MayRevokeLate(holder.Node));
             if (isAnyFrozen && TryExemptFrozenNode())
-                _contested.Add(name);
+                _locksToRecheck.Add(name);
             else if (!TryExemptUnfencedPair())
                 Blame($"clients on {GetNodeName(otherHolder)} and {GetNodeName(holder)} have '{name}' at once, "
                     + "and exclude each other");
@@ -228,7 +228,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         }
 
         /// <summary>Returns whether a client may read that value as the latest one.</summary>
-        public bool Allows(long value) =>
+        public bool AllowsRead(long value) =>
             (value == Value && !IsValueInvalidated) || UnconfirmedValues.Contains(value)
                 || (value == 0 && MayHaveLostValue);
 
@@ -236,7 +236,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         public bool TryAcceptValue(long value)
         {
             if (value == Value && !IsValueInvalidated) return true;
-            if (!Allows(value)) return false;
+            if (!AllowsRead(value)) return false;
             // Reset the value first, because Write ignores one that is lower than the current one.
             Value = 0;
             Write(value);

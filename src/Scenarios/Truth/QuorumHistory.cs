@@ -12,7 +12,7 @@ namespace Ocf.Scenarios;
 /// whose rollback a peer has noticed. A primary view is a set of nodes that had quorum in a process group with dynamic
 /// voting. Disks are numbered for each node, from 0 for its original one.
 /// </remarks>
-internal sealed class QuorumHistory(ReplicaLagTracker copies)
+internal sealed class QuorumHistory(ReplicaLagTracker replicaLag)
 {
     private readonly RollbackDetectionTracker _rollbackDetection = new();
 
@@ -25,7 +25,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
 
     // Nodes that were rolled back to a snapshot from before their first quorum, in a way that no peer could tell from a
     // restart. Such a node still remembers the outdated primary views that were in the snapshot.
-    private NodeSet _withOldPrimaries;
+    private NodeSet _withOldPrimaryViews;
 
     // The nodes that have had quorum on their current disks.
     private NodeSet _withData;
@@ -59,9 +59,9 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     /// <summary>
     /// Returns whether all disks of a set of nodes that could commit were replaced before any other node had caught up.
     /// </summary>
-    public bool HasLostWriteQuorum(ClusterConfiguration cluster) => copies.HasLostMajority
+    public bool HasLostWriteQuorum(ClusterConfiguration cluster) => replicaLag.HasLostMajority
         || ExpectedWinners is { HasLostWriteQuorum: true }
-        || (cluster.Quorum.TwoNode && copies.Replaced.Overlaps(copies.HadQuorumAlone));
+        || (cluster.Quorum.TwoNode && replicaLag.Replaced.Overlaps(replicaLag.HadQuorumAlone));
 
     /// <summary>Whether a node has left the cluster while it ran an instance of a deleted resource.</summary>
     public bool HasNodeLeftWithDeletedResource { get; set; }
@@ -121,8 +121,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     /// </summary>
     public void OnGroupPrimary(NodeSet nodes)
     {
-        copies.HasUnnoticedRollback |= nodes.Overlaps(_rolledBack);
-        HasVotedWithOldPrimaries |= nodes.Overlaps(_withOldPrimaries);
+        replicaLag.HasUnnoticedRollback |= nodes.Overlaps(_rolledBack);
+        HasVotedWithOldPrimaries |= nodes.Overlaps(_withOldPrimaryViews);
     }
 
     public void OnSnapshot(NodeId node) => _rollbackDetection.OnSnapshot(node);
@@ -134,8 +134,8 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
         _declaredLost -= node;
         _withData -= node;
         _leftOutOfRefounding -= node;
-        _withOldPrimaries -= node;
-        copies.OnNewDisk(node);
+        _withOldPrimaryViews -= node;
+        replicaLag.OnNewDisk(node);
     }
 
     /// <summary>Updates the history after an event of the run.</summary>
@@ -153,7 +153,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
             ExpectedWinners ??= new QuorumOracle(truth);
         ExpectedWinners?.Update();
         if ((changed & Aspect.Views) == 0) return;
-        var quorate = NodeSet.Empty;
+        var nodesInQuorateViews = NodeSet.Empty;
         foreach (var node in truth.Nodes - truth.RemoteNodes)
         {
             if (truth.ViewOf(node) is not { } view) continue;
@@ -162,11 +162,11 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
             Joined |= view.Nodes | view.Remotes;
             HadQuorum += node;
             _withData += node;
-            quorate |= view.Nodes;
+            nodesInQuorateViews |= view.Nodes;
             if (view.Nodes.Count == 1)
             {
                 HadQuorumAlone += node;
-                copies.OnQuorateAlone(node);
+                replicaLag.OnQuorateAlone(node);
             }
             else
             {
@@ -177,7 +177,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
             HaveLostNodesServed |= _declaredLost.Contains(view.Nodes) && !ReachesRecoveredNode(truth, node);
         }
 
-        if (quorate.Count == 1) _soleSurvivors |= quorate;
+        if (nodesInQuorateViews.Count == 1) _soleSurvivors |= nodesInQuorateViews;
 
         // A node that was left out of the second founding has been added again, with the first cluster's data.
         WasFoundedAgain |= _leftOutOfRefounding.Overlaps(truth.Cluster.MemberNodes - truth.RemovedNodes);
@@ -198,15 +198,15 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     /// </summary>
     private void TrackRollback(ITruth truth, View view, NodeId node)
     {
-        if (view.WentBack.Contains(node)) _withOldPrimaries -= node;
+        if (view.WentBack.Contains(node)) _withOldPrimaryViews -= node;
         if (!_rolledBack.Contains(node) || !IsRollbackDetectable(view, node)) return;
 
         // A newcomer that is not in WentBack is a newcomer only because its snapshot predates its first quorum. Such a
         // node stays in _rolledBack until it has quorum.
-        var keepsPrimaries = (view.Newcomers - view.WentBack).Contains(node);
-        if (keepsPrimaries && !truth.Quorate(node)) return;
+        var keepsOldPrimaryViews = (view.Newcomers - view.WentBack).Contains(node);
+        if (keepsOldPrimaryViews && !truth.Quorate(node)) return;
         _rolledBack -= node;
-        if (keepsPrimaries && !_rollbackDetection.MayDetect(view, node)) _withOldPrimaries += node;
+        if (keepsOldPrimaryViews && !_rollbackDetection.IsDetectionPossible(view, node)) _withOldPrimaryViews += node;
     }
 
     /// <summary>
@@ -214,7 +214,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
     /// A vote from the rolled-back disk then earns the run no exemption.
     /// </summary>
     private bool IsRollbackDetectable(View view, NodeId node) =>
-        view.Newcomers.Contains(node) || (!WasRecovered && _rollbackDetection.CanDetect(view, node));
+        view.Newcomers.Contains(node) || (!WasRecovered && _rollbackDetection.IsDetectionCertain(view, node));
 
     /// <summary>Records whether a quorate view depends on a rolled-back disk, or on replaced disks.</summary>
     private void TrackDiskDependence(ITruth truth, View view)
@@ -222,7 +222,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
         // A rollback counts only if the incarnation in the view runs on the node's newest disk.
         const ulong NewestIncarnation = ulong.MaxValue;
         foreach (var node in view.Nodes & _rolledBack)
-            copies.HasUnnoticedRollback |= !IsRollbackDetectable(view, node)
+            replicaLag.HasUnnoticedRollback |= !IsRollbackDetectable(view, node)
                 && truth.DiskOf(node, view.IncarnationOf(node)) == truth.DiskOf(node, NewestIncarnation);
 
         // A newcomer may have forgotten what earlier views agreed on. Disk 0 is a node's original one.
@@ -234,7 +234,7 @@ internal sealed class QuorumHistory(ReplicaLagTracker copies)
         if (hasAllMembers)
         {
             if (hasOnlyNewcomers) _leftOutOfRefounding |= _withData - view.Nodes;
-            copies.HasLostMajority |= hasOnlyNewcomers || VoteMajority.IsHeldBy(view.Newcomers, cluster);
+            replicaLag.HasLostMajority |= hasOnlyNewcomers || VoteMajority.IsHeldBy(view.Newcomers, cluster);
         }
         else if (hasOnlyNewcomers)
         {

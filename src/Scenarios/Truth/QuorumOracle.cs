@@ -22,7 +22,7 @@ internal sealed class QuorumOracle(ITruth truth)
     private const int LinkRecoveryJoinIntervals = 64;
 
     // The views that may have set the electorate: the last settled view, and the quorate views after it.
-    private readonly List<View> _views = [];
+    private readonly List<View> _possiblyEffectiveViews = [];
 
     // The cluster files whose rules may be in force, oldest first. The last is the current one.
     private readonly List<ClusterConfiguration> _files =
@@ -38,7 +38,7 @@ internal sealed class QuorumOracle(ITruth truth)
     private (View View, long Since)? _settledView;
 
     // The revision of the cluster file at the last check.
-    private ulong _revision;
+    private ulong _lastCheckedRevision;
 
     // How many votes the witness had given when the cluster was last reinstalled; null if it never was.
     private int? _grantCountAtReinstall;
@@ -77,32 +77,32 @@ internal sealed class QuorumOracle(ITruth truth)
     /// <summary>Updates the history of views and cluster files from the current state of the run.</summary>
     public void Update()
     {
-        if (_faultFreeView is { } calm && truth.Now - calm.Since >= GetSettlingTime(_files[^1]).Ticks) Settle(calm);
+        if (_faultFreeView is { } faultFree && truth.Now - faultFree.Since >= GetSettlingTime(_files[^1]).Ticks) Settle(faultFree);
         // A file's Agreed is the revision of it that the members last agreed on.
         var hasNewRevision = _files[^1].Agreed != truth.Cluster.Agreed;
         if (hasNewRevision) _files.Add(truth.Cluster);
         if (_settledView is not null && IsReinstalled()) ResetAfterReinstall();
         foreach (var node in Members)
             if (truth.Quorate(node) && truth.ViewOf(node) is { } view && IsNewView(view))
-                _views.Add(view);
+                _possiblyEffectiveViews.Add(view);
         var wasReinstalled = _grantCountAtReinstall is not null;
-        HasLostWriteQuorum |= wasReinstalled || _views.Exists(HasLostQuorumOfDisks);
+        HasLostWriteQuorum |= wasReinstalled || _possiblyEffectiveViews.Exists(HasLostDisksOfWriteQuorum);
 
         // The settling time starts again with another view, a new cluster file, or a change in the witness's faults.
-        var faultFreeView = _views.FindLast(view => IsQuorateOnAllMembers(view) && IsHealthy(view.Nodes));
+        var faultFreeView = _possiblyEffectiveViews.FindLast(view => IsQuorateOnAllMembers(view) && AreHealthyAndConnected(view.Nodes));
         if (faultFreeView is null) _faultFreeView = null;
         else if (!ReferenceEquals(faultFreeView, _faultFreeView?.View) || HasFileOrWitnessChanged())
             _faultFreeView = (faultFreeView, truth.Now);
         var up = Members.Where(truth.IsUp);
-        var haveNodesOnlyDied = Survivors.Contains(up) && IsHealthy(up) && !HasFileOrWitnessChanged();
+        var haveNodesOnlyDied = Survivors.Contains(up) && AreHealthyAndConnected(up) && !HasFileOrWitnessChanged();
         Survivors = haveNodesOnlyDied ? up : NodeSet.Empty;
-        _revision = truth.Cluster.Agreed.Number;
+        _lastCheckedRevision = truth.Cluster.Agreed.Number;
     }
 
     /// <summary>
     /// Records that an operator has recovered the cluster without these nodes, and so has given up their disks.
     /// </summary>
-    public void OnRecovered(NodeSet lost) => HasLostWriteQuorum |= _views.Exists(view => lost.Contains(view.Nodes));
+    public void OnRecovered(NodeSet lost) => HasLostWriteQuorum |= _possiblyEffectiveViews.Exists(view => lost.Contains(view.Nodes));
 
     /// <summary>
     /// Records that the cluster has settled with a complete log, so that no commit was lost, unless by a reinstall.
@@ -126,13 +126,13 @@ internal sealed class QuorumOracle(ITruth truth)
 
     /// <summary>Returns whether the view is not recorded yet, and is no older than the settled view.</summary>
     private bool IsNewView(View view) =>
-        !IsOlderThanSettledView(view) && !_views.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes);
+        !IsOlderThanSettledView(view) && !_possiblyEffectiveViews.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes);
 
     private bool IsOlderThanSettledView(View view) =>
         _settledView is { } settled && view.Id.Packed < settled.View.Id.Packed;
 
     private bool HasFileOrWitnessChanged() =>
-        _revision != truth.Cluster.Agreed.Number || Witness?.LastFaultChangeAt == truth.Now;
+        _lastCheckedRevision != truth.Cluster.Agreed.Number || Witness?.LastFaultChangeAt == truth.Now;
 
     /// <summary>
     /// Detects a reinstalled cluster: no disk of any known view is left, and new disks have quorum with view ids that
@@ -143,7 +143,7 @@ internal sealed class QuorumOracle(ITruth truth)
         foreach (var node in Members)
             if (truth.Quorate(node) && truth.ViewOf(node) is { } view && view.Newcomers == view.Nodes
                 && IsOlderThanSettledView(view))
-                return _views.TrueForAll(each => GetNodesWithReplacedDisks(each) == each.Nodes);
+                return _possiblyEffectiveViews.TrueForAll(each => GetNodesWithReplacedDisks(each) == each.Nodes);
         return false;
     }
 
@@ -153,31 +153,31 @@ internal sealed class QuorumOracle(ITruth truth)
     /// </summary>
     private void ResetAfterReinstall()
     {
-        _views.Clear();
+        _possiblyEffectiveViews.Clear();
         _settledView = null;
         _faultFreeView = null;
         Survivors = NodeSet.Empty;
         _grantCountAtReinstall = Witness?.Grants.Count ?? 0;
     }
 
-    private void Settle((View View, long Since) calm)
+    private void Settle((View View, long Since) faultFree)
     {
-        _settledView = calm;
-        Survivors = calm.View.Nodes;
-        _views.RemoveAll(each => !ReferenceEquals(each, calm.View));
-        foreach (var member in calm.View.Members)
+        _settledView = faultFree;
+        Survivors = faultFree.View.Nodes;
+        _possiblyEffectiveViews.RemoveAll(each => !ReferenceEquals(each, faultFree.View));
+        foreach (var member in faultFree.View.Members)
             _settledDisks[member.Node.Index] = truth.DiskOf(member.Node, member.Incarnation);
 
-        Handovers.OnSettled(calm.View, _files[^1]);
+        Handovers.OnSettled(faultFree.View, _files[^1]);
 
         // The earlier files go out of force only if the members have a majority under the newest file. Members that
         // would lose quorum under it keep the old electorate.
-        if (!VoteMajority.IsHeldBy(calm.View.Nodes, _files[^1])) return;
+        if (!VoteMajority.IsHeldBy(faultFree.View.Nodes, _files[^1])) return;
         _files.RemoveRange(0, _files.Count - 1);
         IsFounding = false;
     }
 
-    private bool IsHealthy(NodeSet nodes)
+    private bool AreHealthyAndConnected(NodeSet nodes)
     {
         if (truth is not IServiceTruth exact) return false;
         foreach (var node in nodes)
@@ -203,7 +203,7 @@ internal sealed class QuorumOracle(ITruth truth)
     /// <summary>
     /// Returns whether the members whose disks were replaced since the view could have committed by themselves.
     /// </summary>
-    private bool HasLostQuorumOfDisks(View view)
+    private bool HasLostDisksOfWriteQuorum(View view)
     {
         var replaced = GetNodesWithReplacedDisks(view);
         if (replaced.IsEmpty) return false;
@@ -233,8 +233,8 @@ internal sealed class QuorumOracle(ITruth truth)
         // A tie is broken by a plug-in, or else by the witness or auto-tie-breaker.
         var isTie = VoteMajority.CompareToRest(nodesWithSettledDisks, file) == 0;
         if (!isTie) return false;
-        var plugInLead = GetPlugInMargin(nodesWithSettledDisks, file.MemberNodes, file);
-        if (plugInLead != 0) return plugInLead > 0;
+        var plugInPreference = GetCertainPlugInPreference(nodesWithSettledDisks, file.MemberNodes, file);
+        if (plugInPreference != 0) return plugInPreference > 0;
         return rules.Witness is null ? WinsTieBreak(nodesWithSettledDisks, file) : WinsWitnessVote(nodes, file);
     }
 
@@ -246,7 +246,7 @@ internal sealed class QuorumOracle(ITruth truth)
     {
         // Until a view has settled under the current file, any configured member may still be a voter.
         var possibleVoters = _settledView is null || _files.Count > 1 ? file.MemberNodes : NodeSet.Empty;
-        foreach (var view in _views) possibleVoters |= view.Nodes;
+        foreach (var view in _possiblyEffectiveViews) possibleVoters |= view.Nodes;
 
         // Without a tie-breaker, the electorate does not shrink to two votes: two members keep an absent third voter,
         // which may be any configured member.
@@ -260,10 +260,10 @@ internal sealed class QuorumOracle(ITruth truth)
         }
 
         // Assume the worst case, in which every possible voter outside these nodes counts against them.
-        var electorates = _views.Select(view => view.Nodes).Append(possibleVoters)
+        var electorates = _possiblyEffectiveViews.Select(view => view.Nodes).Append(possibleVoters)
             .Select(voters => voters | (possibleVoters - nodes));
         var voteMargin = electorates.Min(
-            voters => VoteMajority.CountVoteMargin(nodes, voters, file) + GetPlugInMargin(nodes, voters, file));
+            voters => VoteMajority.CountVoteMargin(nodes, voters, file) + GetCertainPlugInPreference(nodes, voters, file));
         return voteMargin > 0 || (voteMargin == 0 && WinsTieBreak(nodes, file));
     }
 
@@ -271,7 +271,7 @@ internal sealed class QuorumOracle(ITruth truth)
     /// Returns 1 if a quorum plug-in is certain to break a tie in favour of the nodes, a negative number if it prefers
     /// the other voters, and otherwise 0. A plug-in is certain to help only after a view has settled.
     /// </summary>
-    private int GetPlugInMargin(NodeSet nodes, NodeSet voters, ClusterConfiguration file) =>
+    private int GetCertainPlugInPreference(NodeSet nodes, NodeSet voters, ClusterConfiguration file) =>
         Math.Min(VoteMajority.GetPlugInTiePreference(nodes, voters, file), _settledView is null ? 0 : 1);
 
     /// <summary>
@@ -279,8 +279,8 @@ internal sealed class QuorumOracle(ITruth truth)
     /// they need its tie-breaking node, with the disk that it had then.
     /// </summary>
     private bool WinsTieBreak(NodeSet nodes, ClusterConfiguration file) => _settledView is not null
-        && Handovers.AllowsToWin(nodes, file)
-        && _views.TrueForAll(view =>
+        && Handovers.AllowsNodesToWin(nodes, file)
+        && _possiblyEffectiveViews.TrueForAll(view =>
             (nodes - GetNodesWithReplacedDisks(view)).Overlaps(VoteMajority.FindAutoTieBreaker(view.Nodes, file)));
 
     /// <summary>Returns whether the witness must give its vote to these nodes.</summary>
@@ -290,10 +290,10 @@ internal sealed class QuorumOracle(ITruth truth)
         var nodesWithSettledDisks = GetNodesWithSettledDisks(nodes)
             .Where(node => file.MemberNodes.Contains(node) && file.Nodes[node.Index].Votes > 0);
         var isWitnessUnchanged = witness.WipedAt <= since && file.Quorum.Witness == _files[0].Quorum.Witness;
-        if (!isWitnessUnchanged || !Handovers.AllowsToWin(nodesWithSettledDisks, file)) return false;
+        if (!isWitnessUnchanged || !Handovers.AllowsNodesToWin(nodesWithSettledDisks, file)) return false;
         var allReachWitness = nodes.Where(witness.IsReachableFrom) == nodes;
         if (!allReachWitness) return false;
-        var isRepresentedInEveryView = _views.TrueForAll(view => view.Nodes.Overlaps(nodesWithSettledDisks));
+        var isRepresentedInEveryView = _possiblyEffectiveViews.TrueForAll(view => view.Nodes.Overlaps(nodesWithSettledDisks));
         if (!isRepresentedInEveryView) return false;
 
         // Each vote that the witness has given since the settled view must have gone to a view with one of these nodes.

@@ -20,7 +20,7 @@ internal sealed class RecentCauseTracker(SettlingTracker settling)
     /// The nodes on which the cause still counts. Reading this drops those on which it ended before the cluster last
     /// settled.
     /// </summary>
-    public NodeSet Nodes
+    public NodeSet ActiveOrRecent
     {
         get
         {
@@ -35,12 +35,12 @@ internal sealed class RecentCauseTracker(SettlingTracker settling)
     /// <param name="lingerTime">How long the cause still counts on the nodes where it ends now.</param>
     public void SetActive(NodeSet active, TimeSpan lingerTime = default)
     {
-        Mark(Active - active, lingerTime);
+        RecordCauseEnded(Active - active, lingerTime);
         Active = active;
     }
 
     /// <summary>Records that the cause ends now on these nodes. Also used for a momentary cause.</summary>
-    public void Mark(NodeSet nodes, TimeSpan lingerTime = default)
+    public void RecordCauseEnded(NodeSet nodes, TimeSpan lingerTime = default)
     {
         if (nodes.IsEmpty) return;
         if (_endedAt.Length < nodes.IndexLimit) Array.Resize(ref _endedAt, nodes.IndexLimit);

@@ -23,7 +23,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     private readonly long?[] _persistingSince = new long?[MaxNodes];
 
     // The nodes that would be behind after a restart, because their disks may not yet record that they caught up.
-    private NodeSet _behind;
+    private NodeSet _mayBeBehind;
 
     // The nodes whose disk was replaced since the last check.
     private NodeSet _justReplaced;
@@ -72,7 +72,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     /// Returns whether the node has yet to apply an entry of its own view, or its disk has not had time to persist
     /// that.
     /// </summary>
-    public bool MayBeBehind(NodeId node) => _behind.Contains(node);
+    public bool MayBeBehind(NodeId node) => _mayBeBehind.Contains(node);
 
     /// <summary>Updates which nodes are behind, after an event of the run.</summary>
     /// <returns>
@@ -80,10 +80,10 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
     /// </returns>
     public bool Update(ITruth truth)
     {
-        var hasSettled = _lastHorizon != settling.FullyHealthyHorizon;
+        var hasSettledSinceLastCheck = _lastHorizon != settling.FullyHealthyHorizon;
         // Only the simulator can observe a node catching up. In the lab, a settled cluster counts as caught up.
-        if (hasSettled && truth is not IExactTruth) _behind = NodeSet.Empty;
-        var isIntact = hasSettled && IsLogComplete && !IsDamaged;
+        if (hasSettledSinceLastCheck && truth is not IExactTruth) _mayBeBehind = NodeSet.Empty;
+        var isIntact = hasSettledSinceLastCheck && IsLogComplete && !IsDamaged;
         if (isIntact)
         {
             Replaced = _justReplaced;
@@ -156,7 +156,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
 
     /// <summary>Returns whether the node has fallen behind, and is not known to have caught up since.</summary>
     private bool IsBehind(ITruth truth, NodeId node) =>
-        _behind.Contains(node) && _caughtUpIncarnation[node.Index] != (truth as IExactTruth)?.LifeOf(node);
+        _mayBeBehind.Contains(node) && _caughtUpIncarnation[node.Index] != (truth as IExactTruth)?.LifeOf(node);
 
     private void OnViewInstalled(InstalledView installed, ITruth truth)
     {
@@ -165,7 +165,7 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
         var isFoundingView = view.Newcomers == view.Nodes;
         if (hasCaughtUp || isFoundingView) return;
         var meetsPeer = view.Members.Count > 1 && truth.Exemptions.Quorums.MayUseTwoNodeRule(truth.Cluster);
-        if (meetsPeer || view.Newcomers.Contains(node)) _behind += node;
+        if (meetsPeer || view.Newcomers.Contains(node)) _mayBeBehind += node;
     }
 
     private void TrackCatchUps(IExactTruth truth)
@@ -176,12 +176,12 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
                 && applied.At.Term == truth.ViewOf(node)?.Id.Packed)
                 _caughtUpIncarnation[node.Index] = truth.LifeOf(node);
         // A node that has caught up stays behind until its disk has been healthy for a token timeout.
-        foreach (var node in _behind)
+        foreach (var node in _mayBeBehind)
         {
             ref var since = ref _persistingSince[node.Index];
             var hasPersisted = since is not null && truth.Now - since > truth.Cluster.Timing.Token.Ticks;
-            if (hasPersisted) _behind -= node;
-            var isPersisting = _behind.Contains(node) && !IsBehind(truth, node) && truth.SoundSince(node) is not null;
+            if (hasPersisted) _mayBeBehind -= node;
+            var isPersisting = _mayBeBehind.Contains(node) && !IsBehind(truth, node) && truth.SoundSince(node) is not null;
             since = isPersisting ? since ?? truth.Now : null;
         }
     }

@@ -23,7 +23,7 @@ public sealed class ResourceTruth(int nodes)
     private const int MaxIntervals = 4096;
 
     /// <summary>The exit code that means that no node can run the resource (OCF_ERR_CONFIGURED).</summary>
-    private const int NotConfigured = 6;
+    private const int NotConfiguredExitCode = 6;
 
     private readonly List<ActiveInterval> _intervals = [];
 
@@ -46,17 +46,17 @@ public sealed class ResourceTruth(int nodes)
     private long _pastOutageTicks;
 
     // Like MayRunOn, but including the nodes that have lost their storage.
-    private NodeSet _mayRunOn;
+    private NodeSet _mayRunOnIgnoringStorage;
     private NodeSet _withoutStorage;
 
     // The nodes on which a stop or demotion has begun.
-    private NodeSet _ending;
+    private NodeSet _stopOrDemotionBegunOn;
 
     // Whether a live migration has begun since the checkers last ran.
     private bool _hasMigrated;
 
     // True from a start until the same node stops the resource. A start on another node meanwhile is a takeover.
-    private bool _isHeld;
+    private bool _isHeldByOwner;
 
     /// <summary>The nodes on which the resource runs, even if they have lost their storage.</summary>
     public NodeSet PresentOn { get; private set; }
@@ -67,13 +67,13 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>
     /// The nodes on which the resource is usable by clients: it is active, and its stop or demotion has not begun.
     /// </summary>
-    internal NodeSet ServingOn => ActiveOn - _ending;
+    internal NodeSet ServingOn => ActiveOn - _stopOrDemotionBegunOn;
 
     /// <summary>
     /// The nodes that began to start the resource, and since then have not stopped it, probed it as stopped, or lost
     /// their power or its storage. While any such node exists, starting the resource elsewhere is unsafe.
     /// </summary>
-    public NodeSet MayRunOn => _mayRunOn - _withoutStorage;
+    public NodeSet MayRunOn => _mayRunOnIgnoringStorage - _withoutStorage;
 
     /// <summary>The starts that began since the checkers last ran.</summary>
     public IReadOnlyList<BegunStart> Starting => _starting;
@@ -190,7 +190,7 @@ public sealed class ResourceTruth(int nodes)
         _failedInBoot[node.Index] = boot;
         Failures++;
         IsDisturbed = true;
-        IsHopeless |= exitCode == NotConfigured;
+        IsHopeless |= exitCode == NotConfiguredExitCode;
         _failedInIncarnation[node.Index] = life;
     }
 
@@ -200,8 +200,8 @@ public sealed class ResourceTruth(int nodes)
         // count among the others.
         if (!_withoutStorage.Contains(node)) _starting.Add(new BegunStart(node, MayRunOn - StartedExternallyOn - node));
         StartedOn += node;
-        _mayRunOn += node;
-        _ending -= node;
+        _mayRunOnIgnoringStorage += node;
+        _stopOrDemotionBegunOn -= node;
     }
 
     /// <summary>Adds the node to <see cref="Stopping"/>, if the resource is active there.</summary>
@@ -211,14 +211,14 @@ public sealed class ResourceTruth(int nodes)
     /// Removes the node from <see cref="ServingOn"/>, because a stop has begun there, or the demotion that ends this
     /// role. Unlike <see cref="StopBegins"/>, this does not apply to a live migration.
     /// </summary>
-    internal void BeginEnding(NodeId node) => _ending |= PresentOn & NodeSet.Of(node);
+    internal void BeginEnding(NodeId node) => _stopOrDemotionBegunOn |= PresentOn & NodeSet.Of(node);
 
     /// <summary>Records that a monitor has found the resource running, so that a failed stop did not end it.</summary>
     /// <returns>False if no stop had begun there.</returns>
     internal bool CancelEnding(NodeId node)
     {
-        var wasEnding = _ending.Contains(node);
-        _ending -= node;
+        var wasEnding = _stopOrDemotionBegunOn.Contains(node);
+        _stopOrDemotionBegunOn -= node;
         return wasEnding;
     }
 
@@ -229,7 +229,7 @@ public sealed class ResourceTruth(int nodes)
     public void MoveBegins(NodeId source, NodeId target)
     {
         _starting.Add(new BegunStart(source, MayRunOn - source - target));
-        _mayRunOn += target;
+        _mayRunOnIgnoringStorage += target;
         _hasMigrated = true;
     }
 
@@ -239,7 +239,7 @@ public sealed class ResourceTruth(int nodes)
         PresentOn += node;
         StartedOn += node;
         MostCopies = Math.Max(MostCopies, PresentOn.Count);
-        _mayRunOn += node;
+        _mayRunOnIgnoringStorage += node;
         if (!_withoutStorage.Contains(node)) Activate(node, now);
     }
 
@@ -249,12 +249,12 @@ public sealed class ResourceTruth(int nodes)
         _outageStartedAt = -1;
         if (Owner is { } owner && owner != node)
         {
-            if (_isHeld) TakeoverNow = true;
+            if (_isHeldByOwner) TakeoverNow = true;
             PreviousOwner = owner;
         }
 
         Owner = node;
-        _isHeld = true;
+        _isHeldByOwner = true;
         ActiveOn += node;
         if (_intervals.Count == MaxIntervals) _intervals.RemoveAt(0);
         _intervals.Add(new ActiveInterval(node, now, Until: -1));
@@ -263,7 +263,7 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>Records a successful stop on the node, after which a start elsewhere is not a takeover.</summary>
     public void Stopped(NodeId node, long now)
     {
-        if (Owner == node) _isHeld = false;
+        if (Owner == node) _isHeldByOwner = false;
         Released(node);
         Lost(node, now);
     }
@@ -271,7 +271,7 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>Records that the node is known not to run the resource, so that a start elsewhere is safe.</summary>
     public void Released(NodeId node)
     {
-        _mayRunOn -= node;
+        _mayRunOnIgnoringStorage -= node;
         StartedExternallyOn -= node;
         FoundByProbeOn -= node;
         ForgetDemotion(node);
@@ -289,7 +289,7 @@ public sealed class ResourceTruth(int nodes)
     public void Lost(NodeId node, long now)
     {
         PresentOn -= node;
-        _ending -= node;
+        _stopOrDemotionBegunOn -= node;
         Deactivate(node, now);
     }
 

@@ -32,7 +32,7 @@ internal sealed class RollbackDetectionTracker
     /// persisted a view shared with the node. The node's incarnation number must also be higher than in every shared
     /// view, because a peer cannot tell a reused number from the incarnation that the rollback made the node forget.
     /// </summary>
-    public bool CanDetect(View view, NodeId node) =>
+    public bool IsDetectionCertain(View view, NodeId node) =>
         _sharedViews.Exists(each => each.Node == node && each.IsPersisted && view.Contains(each.Peer))
         && !_sharedViews.Exists(each => each.Node == node && each.Incarnation >= view.IncarnationOf(node));
 
@@ -40,7 +40,7 @@ internal sealed class RollbackDetectionTracker
     /// Returns whether the view has a peer that the node has met since its snapshot. Only such a peer can remember
     /// something about the node that the snapshot lacks.
     /// </summary>
-    public bool MayDetect(View view, NodeId node) => _peersSinceSnapshot.GetValueOrDefault(node).Overlaps(view.Nodes);
+    public bool IsDetectionPossible(View view, NodeId node) => _peersSinceSnapshot.GetValueOrDefault(node).Overlaps(view.Nodes);
 
     /// <summary>Records the views that nodes with a snapshot share with their peers.</summary>
     /// <param name="rolledBack">
@@ -50,11 +50,11 @@ internal sealed class RollbackDetectionTracker
     {
         if (_snapshotIncarnations.Count == 0) return;
         // A peer has persisted a shared view once it has stayed free of faults for a token timeout.
-        foreach (var each in _sharedViews)
+        foreach (var sharedView in _sharedViews)
         {
-            each.IsPersisted |= truth.Now - each.HealthySince > truth.Cluster.Timing.Token.Ticks;
-            var hasHadFault = truth.SoundSince(each.Peer) is not { } since || since > each.HealthySince;
-            if (hasHadFault) each.HealthySince = null;
+            sharedView.IsPersisted |= truth.Now - sharedView.HealthySince > truth.Cluster.Timing.Token.Ticks;
+            var hasHadFault = truth.SoundSince(sharedView.Peer) is not { } since || since > sharedView.HealthySince;
+            if (hasHadFault) sharedView.HealthySince = null;
         }
 
         foreach (var node in truth.Cluster.MemberNodes - rolledBack)

@@ -22,7 +22,7 @@ internal sealed class ServiceAvailability
 
     // The services that need the distributed lock manager (DLM), and the model of the nodes on which it grants locks.
     private ClientService[] _dlmServices = [];
-    private KernelDlmModel? _locks;
+    private KernelDlmModel? _dlmModel;
 
     // The nodes that clients reach, including those that hang.
     private NodeSet _connected;
@@ -49,25 +49,25 @@ internal sealed class ServiceAvailability
     {
         _truth = truth;
         var isNewConfiguration = !ReferenceEquals(_cluster, truth.Cluster);
-        if (isNewConfiguration) Load(truth.Cluster);
+        if (isNewConfiguration) LoadServices(truth.Cluster);
         var mustRefreshNodes = isNewConfiguration || (changed & (Aspect.Machines | Aspect.Scenario)) != 0;
         var haveNodesChanged = false;
         if (mustRefreshNodes) haveNodesChanged = RefreshNodes();
-        _locks?.UpdateJoinedNodes();
+        _dlmModel?.UpdateJoinedNodes();
         if (isNewConfiguration || haveNodesChanged)
         {
-            foreach (var service in Services) Record(service);
+            foreach (var service in Services) UpdateHistory(service);
             return;
         }
 
-        if ((changed & Aspect.Resources) != 0) RecordServicesUsing(truth.ChangedResources);
-        foreach (var service in _dlmServices) Record(service);
+        if ((changed & Aspect.Resources) != 0) UpdateHistoriesOfServicesUsing(truth.ChangedResources);
+        foreach (var service in _dlmServices) UpdateHistory(service);
         if ((changed & CommandAspects) == 0) return;
 
         // A command can end an outage, because a service that is no longer wanted does not count as down.
         foreach (var service in Services)
             if (GetHistory(service.Id).DownSince is not null)
-                Record(service);
+                UpdateHistory(service);
     }
 
     /// <summary>The outages of a service that began at this time or later, in ticks.</summary>
@@ -124,7 +124,7 @@ internal sealed class ServiceAvailability
     {
         var nodes = NodeSet.Empty;
         for (var i = 0; i < service.Replicas.Count; i++) nodes |= GetServingNodes(service.Replicas[i]);
-        if (service.UsesDlm && _locks is not null) nodes = nodes.Where(_locks.GrantsLocksOn);
+        if (service.UsesDlm && _dlmModel is not null) nodes = nodes.Where(_dlmModel.GrantsLocksOn);
         if (service.Addresses.Count == 0) return nodes;
 
         // Each address must be on some serving node. The addresses of a clone may be on different nodes.
@@ -139,12 +139,12 @@ internal sealed class ServiceAvailability
         return addressHolders;
     }
 
-    private void Load(ClusterConfiguration cluster)
+    private void LoadServices(ClusterConfiguration cluster)
     {
         _cluster = cluster;
         _catalog = ServiceCatalog.ForCluster(cluster);
         _dlmServices = [.. _catalog.All.Where(service => service.UsesDlm)];
-        if (_dlmServices.Length > 0) _locks ??= new KernelDlmModel(Truth);
+        if (_dlmServices.Length > 0) _dlmModel ??= new KernelDlmModel(Truth);
     }
 
     /// <returns>Whether the nodes that clients can use have changed.</returns>
@@ -156,14 +156,14 @@ internal sealed class ServiceAvailability
         return before != (_connected, Responsive);
     }
 
-    private void RecordServicesUsing(IReadOnlyList<int> resources)
+    private void UpdateHistoriesOfServicesUsing(IReadOnlyList<int> resources)
     {
         for (var i = 0; i < resources.Count; i++)
             foreach (var service in _catalog?.GetServicesUsing(resources[i]) ?? [])
-                Record(service);
+                UpdateHistory(service);
     }
 
-    private void Record(ClientService service)
+    private void UpdateHistory(ClientService service)
     {
         var nodes = GetServingNodes(service);
         var history = GetHistory(service.Id);

@@ -23,7 +23,7 @@ internal sealed class SettlingTracker
     private long _decisionWindowTicks;
 
     // The last time at which an agent action ended or a fencing made progress.
-    private long _busyUntil;
+    private long _lastActivityAt;
     private long _lastFencingCount;
 
     // Since when the cluster has been calm (see IsCalm), and since when it has also had all its nodes and no faulty
@@ -56,7 +56,7 @@ internal sealed class SettlingTracker
     {
         if (now == Now) return;
         Now = now;
-        var busyUntil = _busyUntil;
+        var busyUntil = _lastActivityAt;
         var newHorizon = GetOldestPendingDecisionTime(now) - _decisionWindowTicks;
         foreach (var action in _actions) busyUntil = Math.Max(busyUntil, action.Deadline);
 
@@ -77,7 +77,7 @@ internal sealed class SettlingTracker
     {
         Advance(now);
         _actions.RemoveAll(each => (each.Node, each.Resource) == (node, resource) || each.Deadline < now);
-        _busyUntil = now;
+        _lastActivityAt = now;
     }
 
     public void OnMonitorBegins(NodeId node, int resource, long now, TimeSpan timeout)
@@ -110,7 +110,7 @@ internal sealed class SettlingTracker
         if (_lastFencingCount != truth.Fencing.Count)
         {
             _lastFencingCount = truth.Fencing.Count;
-            _busyUntil = Now;
+            _lastActivityAt = Now;
         }
 
         // IsAgentBroken still has its previous value, so a fault that has just ended counts as lasting until now.
@@ -164,31 +164,31 @@ internal sealed class SettlingTracker
     /// <summary>
     /// Returns whether the running nodes are healthy, share one quorate view, and wait for no absent node.
     /// </summary>
-    private static bool IsCalm(ITruth truth, NodeSet up, NodeSet absent)
+    private static bool IsCalm(ITruth truth, NodeSet working, NodeSet absent)
     {
         var exact = truth as IExactTruth;
         var properties = truth.Cluster.Properties;
-        if ((up - truth.RemoteNodes).IsEmpty || properties.MaintenanceMode) return false;
-        foreach (var node in up)
+        if ((working - truth.RemoteNodes).IsEmpty || properties.MaintenanceMode) return false;
+        foreach (var node in working)
         {
             if (!truth.Quorate(node) || !truth.IsWell(node) || !truth.HasStorage(node)) return false;
             if (exact is not null && IsImpairedOrLeaving(exact, node)) return false;
-            foreach (var other in up - node)
+            foreach (var other in working - node)
                 if (!truth.AreInContact(node, other))
                     return false;
         }
 
-        foreach (var node in up | absent)
+        foreach (var node in working | absent)
             if (exact?.IsInMaintenance(node) == true)
                 return false;
         foreach (var node in absent)
-            if (IsAwaited(truth, node)) return false;
+            if (IsAwaitedByCluster(truth, node)) return false;
         // The cluster is not calm while a fencing is pending, for two reasons. A node with a watchdog is off long
         // before the others may rely on that, and moves wait until then. And the fencing of a running member whose stop
         // has failed may wait for a faulty device.
-        foreach (var node in up | absent)
+        foreach (var node in working | absent)
             if ((truth as IServiceTruth)?.FencingDecidedAt(node) is not null) return false;
-        return truth.HaveOneView(up - truth.RemoteNodes, truth.RemoteNodes);
+        return truth.HaveOneView(working - truth.RemoteNodes, truth.RemoteNodes);
     }
 
     /// <summary>Returns whether the node is impaired, or has been allowed to leave the cluster.</summary>
@@ -204,7 +204,7 @@ internal sealed class SettlingTracker
     /// Returns whether the cluster waits for an absent node. A node that left cleanly may keep its resources, by the
     /// shutdown lock or by detaching. Any other node that is down must be fenced.
     /// </summary>
-    private static bool IsAwaited(ITruth truth, NodeId node)
+    private static bool IsAwaitedByCluster(ITruth truth, NodeId node)
     {
         var properties = truth.Cluster.Properties;
         if (truth is IExactTruth exact && exact.IsLetGo(node))

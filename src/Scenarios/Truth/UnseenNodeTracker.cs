@@ -14,7 +14,7 @@ internal sealed class UnseenNodeTracker
     /// <summary>The time within which a healthy member has persisted the nodes of its view.</summary>
     private const long PersistDelayTicks = TimeSpan.TicksPerSecond;
 
-    private readonly Memory?[] _memories = new Memory?[NodeSet.Capacity];
+    private readonly Memory?[] _seenNodesByMember = new Memory?[NodeSet.Capacity];
 
     /// <summary>When a node with power was last assumed to be off, or -1 for never.</summary>
     public long WronglyAssumedOffAt { get; private set; } = -1;
@@ -28,19 +28,19 @@ internal sealed class UnseenNodeTracker
         {
             // The largest incarnation number selects the node's current disk. A new disk remembers nothing.
             var disk = truth.DiskOf(node, ulong.MaxValue);
-            if (_memories[node.Index] is not { } memory || memory.Disk != disk)
+            if (_seenNodesByMember[node.Index] is not { } seenNodes || seenNodes.Disk != disk)
             {
-                memory = new Memory(disk);
-                _memories[node.Index] = memory;
+                seenNodes = new Memory(disk);
+                _seenNodesByMember[node.Index] = seenNodes;
             }
-            memory.Update(exact, node);
+            seenNodes.Update(exact, node);
         }
 
         foreach (var node in members)
         {
             if (!truth.Quorate(node) || truth.ViewOf(node) is not { } view) continue;
             var unseen = truth.Nodes - view.Nodes - view.Remotes;
-            foreach (var member in view.Nodes) unseen -= _memories[member.Index]?.Seen ?? NodeSet.Empty;
+            foreach (var member in view.Nodes) unseen -= _seenNodesByMember[member.Index]?.Seen ?? NodeSet.Empty;
             if (!unseen.Where(truth.HasPower).IsEmpty) WronglyAssumedOffAt = truth.Now;
         }
     }
@@ -51,7 +51,7 @@ internal sealed class UnseenNodeTracker
     /// </summary>
     private sealed class Memory(int disk)
     {
-        private NodeSet _view;
+        private NodeSet _nodesInView;
 
         // The value that Seen will have after a restart of the daemon, and after a reboot or a clean leave.
         private NodeSet _seenAfterRestart;
@@ -71,7 +71,7 @@ internal sealed class UnseenNodeTracker
             if (hasPersistedView)
             {
                 _seenAfterRestart = Seen;
-                _seenAfterReboot = Seen - _view;
+                _seenAfterReboot = Seen - _nodesInView;
             }
 
             var isOffOrLeaving = !truth.HasPower(node) || truth.IsLetGo(node);
@@ -81,15 +81,15 @@ internal sealed class UnseenNodeTracker
             if (truth.ViewOf(node) is not { } view)
             {
                 Seen = _seenAfterRestart;
-                _view = NodeSet.Empty;
+                _nodesInView = NodeSet.Empty;
                 _healthySince = null;
                 return;
             }
 
             var nodes = view.Nodes | view.Remotes;
-            if (nodes != _view)
+            if (nodes != _nodesInView)
             {
-                _view = nodes;
+                _nodesInView = nodes;
                 _viewChangedAt = truth.Now;
             }
             Seen |= nodes;

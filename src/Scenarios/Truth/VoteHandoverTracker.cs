@@ -53,7 +53,7 @@ internal sealed class VoteHandoverTracker
     /// Returns whether no handover keeps these nodes from winning. Under the lms algorithm, they need one voting heir
     /// of each handover, so that no other partition has all the heirs. Otherwise they must hold each handed-over vote.
     /// </summary>
-    public bool AllowsToWin(NodeSet nodes, ClusterConfiguration file) => _activeHandovers.TrueForAll(each =>
+    public bool AllowsNodesToWin(NodeSet nodes, ClusterConfiguration file) => _activeHandovers.TrueForAll(each =>
         IsLms(file) ? nodes.Overlaps(GetVoters(each.Heirs, file)) : HoldsVoteOfHeirs(nodes, each.Heirs, file));
 
     private static bool IsLms(ClusterConfiguration file) => file.Quorum.Device is { Algorithm: DeviceAlgorithm.Lms };

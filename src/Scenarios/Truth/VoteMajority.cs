@@ -51,15 +51,15 @@ internal static class VoteMajority
     /// </summary>
     public static NodeSet FindAutoTieBreaker(NodeSet members, ClusterConfiguration cluster)
     {
-        var voters = (members & cluster.MemberNodes).Where(node => cluster.Nodes[node.Index].Votes > 0)
+        var singleVoterSets = (members & cluster.MemberNodes).Where(node => cluster.Nodes[node.Index].Votes > 0)
             .Select(NodeSet.Of);
         return cluster.Quorum.AutoTieBreaker?.Nodes switch
         {
             null => NodeSet.Empty,
-            [WitnessOptions.Lowest] => voters.FirstOrDefault(),
-            [WitnessOptions.Highest] => voters.LastOrDefault(),
+            [WitnessOptions.Lowest] => singleVoterSets.FirstOrDefault(),
+            [WitnessOptions.Highest] => singleVoterSets.LastOrDefault(),
             // The first named node that is a voting member, or else the first named node.
-            var names => names.SelectMany(name => voters.Where(each => cluster.NameOf(each.Lowest) == name))
+            var names => names.SelectMany(name => singleVoterSets.Where(each => cluster.NameOf(each.Lowest) == name))
                 .FirstOrDefault(cluster.MemberNodes.Where(node => cluster.NameOf(node) == names[0])),
         };
     }

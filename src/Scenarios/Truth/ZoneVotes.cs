@@ -16,7 +16,7 @@ internal static class ZoneVotes
     public static int CompareToRest(NodeSet nodes, ClusterConfiguration cluster, string zone = "")
     {
         var margin = 0;
-        var counted = NodeSet.Empty;
+        var inCountedChildZones = NodeSet.Empty;
         foreach (var node in GetNodesInZone(zone, cluster))
         {
             var path = cluster.Nodes[node.Index].Zone;
@@ -28,13 +28,13 @@ internal static class ZoneVotes
             }
 
             // A child zone is counted once, at its first node.
-            if (counted.Contains(node)) continue;
+            if (inCountedChildZones.Contains(node)) continue;
 
             // Zones are paths. The child is this node's path, cut off one level below the zone.
             var slash = path.IndexOf('/', zone.Length + 1);
             var child = slash > 0 ? path[..slash] : path;
             margin += CompareToRest(nodes, cluster, child);
-            counted |= GetNodesInZone(child, cluster);
+            inCountedChildZones |= GetNodesInZone(child, cluster);
         }
 
         return Math.Sign(margin);

@@ -26,7 +26,7 @@ internal sealed record Backup(NodeSelector Nodes) : Verb
 
     internal override void Run(StepExecution run, Action onDone)
     {
-        var stage = run.Stage;
+        var stage = run.Host;
         // Resolving this verb turns its node selector into a list of named nodes.
         var nodes = run.Resolve(this).Actions.OfType<Backup>().Single().Nodes.Named;
         if (stage.FindQuorateNode(each => nodes.Contains(each)) is { } node)

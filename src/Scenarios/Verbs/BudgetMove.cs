@@ -43,7 +43,7 @@ internal sealed record BudgetMove(
     public static BudgetMove Rollback { get; } = CreateDiskMove(
         "rolled-back-disk", "Disks go back to their state at the start of the step.", DiskFaultKind.RolledBack);
 
-    public static BudgetMove Split { get; } = new(
+    public static BudgetMove PartitionMove { get; } = new(
         "partition", "The network splits in two, until it is repaired.",
         // The lowest member always stays on the first side, so that each split is listed once.
         stage => GetSubsets(stage.Cluster.MemberNodes - stage.Cluster.MemberNodes.Lowest),
@@ -63,7 +63,7 @@ internal sealed record BudgetMove(
         new("pause", "A cluster process gets no packet and no timer for twice the calm time.",
             stage => SplitIntoSingleNodes(FilterMembers(stage, stage.Injector.IsHealthy)),
             (_, nodes) => new Pause(NodeSelector.Of(nodes))) { EndsByItself = true },
-        Split,
+        PartitionMove,
         new("clock-jump", "The wall clock of a node is set back by two hours.",
             stage => SplitIntoSingleNodes(FilterMembers(stage, stage.Facts.IsUp)),
             (_, nodes) => new ClockJump(NodeSelector.Of(nodes), TimeSpan.FromHours(-2))),
@@ -79,12 +79,12 @@ internal sealed record BudgetMove(
         CreateWitnessMove("witness-wipe", "The witness loses its store.", WitnessFaultKind.Wipe),
     ];
 
-    public static BudgetMove SwitchOn { get; } = new(
+    public static BudgetMove PowerOnMove { get; } = new(
         "power-on", "Machines get power.",
         stage => GetSubsets(FilterMembers(stage, node => !stage.Facts.HasPower(node))),
         (_, nodes) => new PowerOn(NodeSelector.Of(nodes)));
 
-    public static BudgetMove Rejoin { get; } =
+    public static BudgetMove HealMove { get; } =
         new("heal", "The partition ends.",
             stage => SingleTargetIf(stage, isPossible: true),
             (_, _) => new Heal(NodeSelector.All));

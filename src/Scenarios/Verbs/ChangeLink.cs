@@ -89,7 +89,7 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
 
     private static ChaosKind CreateFaultKind(
         string name, string description, int weight, Predicate<LinkChange> matches,
-        Func<ChaosDraw, LinkChange> change) =>
+        Func<ChaosDraw, LinkChange> drawChange) =>
         new(
             name, description, weight, ChaosNeeds.TwoNodes, IsSafe: true,
             verb => verb is ChangeLink link && matches(link.Rule.Change),
@@ -97,6 +97,6 @@ public sealed record ChangeLink(LinkRule Rule) : DirectVerb
                 new ChangeLink(
                     new LinkRule(
                         draw.OneOf(draw.Node, NodeSelector.All), draw.OneOf(draw.RandomNode, NodeSelector.All),
-                        draw.CoinFlip, change(draw))),
+                        draw.CoinFlip, drawChange(draw))),
                 draw.Lasts(leastMs: 500, mostMs: 25_000)));
 }

@@ -22,9 +22,9 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     /// <summary>After this time, every request issued during the chaos has been carried out or abandoned.</summary>
     private static readonly TimeSpan RequestDrainTime = TimeSpan.FromSeconds(90);
 
-    private readonly IScenarioHost _stage = run.Stage;
+    private readonly IScenarioHost _host = run.Host;
     private readonly RandomSource _random = run.RandomSource;
-    private readonly NodeSet _allNodes = run.Stage.Cluster.AllNodes;
+    private readonly NodeSet _allNodes = run.Host.Cluster.AllNodes;
     private readonly List<ChaosShare> _enabledKinds = [];
 
     // The distribution of the time between two faults.
@@ -43,14 +43,14 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         ChooseKinds();
         var mean = new TimeSpan(_random.Between(chaos.MeanGap.Ticks / 2, chaos.MeanGap.Ticks * 2));
         _gapDistribution = new SpanDistribution(DistributionKind.Exponential, mean, TimeSpan.Zero);
-        _endsAt = _stage.Now + duration;
+        _endsAt = _host.Now + duration;
         var names = string.Join(", ", _enabledKinds.Select(share => share.Kind.Name));
-        _stage.Report(
+        _host.Report(
             "chaos", node: null, $"chaos begins, a fault every {(long)mean.TotalMilliseconds} ms or so: {names}");
         ScheduleNextFault();
 
         // Defer once more, so that faults that last exactly until the end are undone first, in the same tick.
-        _stage.Schedule(duration, () => _stage.Schedule(TimeSpan.Zero, End));
+        _host.Schedule(duration, () => _host.Schedule(TimeSpan.Zero, End));
     }
 
     /// <summary>
@@ -69,22 +69,22 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     private void ScheduleNextFault()
     {
         var gap = _random.DrawTime(_gapDistribution);
-        if (_enabledKinds.Count > 0 && _stage.Now + gap < _endsAt) _stage.Schedule(gap, InjectFault);
+        if (_enabledKinds.Count > 0 && _host.Now + gap < _endsAt) _host.Schedule(gap, InjectFault);
     }
 
     private void InjectFault()
     {
         // Sometimes power a fenced node back on. Otherwise there would soon be no node left to hit.
-        var poweredOff = FindNodes(node => !_stage.Facts.HasPower(node));
+        var poweredOff = FindNodes(node => !_host.Facts.HasPower(node));
         if (!poweredOff.IsEmpty && _random.CoinFlip())
             RunVerb(new PowerOn(NodeSelector.Of(NodeSelectorResolver.PickRandom(poweredOff, count: 1, _random))));
-        var draw = new ChaosDraw(_stage.Cluster, _random.Below, _endsAt - _stage.Now);
-        var action = ChooseRandomKind().Draw(draw);
-        if (action.Verb is Restart) _pendingRestarts++;
-        var verb = action.Verb is DiskFault { IsDamage: true } damage ? LimitDiskDamage(damage) : action.Verb;
-        RunVerb(verb, action.For, () =>
+        var draw = new ChaosDraw(_host.Cluster, _random.Below, _endsAt - _host.Now);
+        var fault = ChooseRandomKind().Draw(draw);
+        if (fault.Verb is Restart) _pendingRestarts++;
+        var verb = fault.Verb is DiskFault { IsDamage: true } damage ? LimitDiskDamage(damage) : fault.Verb;
+        RunVerb(verb, fault.For, () =>
         {
-            if (action.Verb is Restart) _pendingRestarts--;
+            if (fault.Verb is Restart) _pendingRestarts--;
         });
         ScheduleNextFault();
     }
@@ -106,7 +106,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     /// <summary>Returns whether these nodes can continue without the others, assuming that they win a tie.</summary>
     private bool HasEnoughVotes(NodeSet nodes)
     {
-        var cluster = _stage.Cluster;
+        var cluster = _host.Cluster;
         if (cluster.Quorum.TwoNode) return nodes.Overlaps(cluster.MemberNodes);
 
         // The margin is positive for a majority, and zero for a tie, which only a quorum rule can break.
@@ -121,11 +121,11 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     private bool CanHaveQuorum(NodeSet nodes)
     {
         if (!HasEnoughVotes(nodes)) return false;
-        if (_stage.Cluster.Quorum is { WaitForAll: false, TwoNode: false }) return true;
+        if (_host.Cluster.Quorum is { WaitForAll: false, TwoNode: false }) return true;
 
         // With wait-for-all, the nodes must be all members, or include a member that has quorum already.
-        var members = _stage.Cluster.MemberNodes;
-        return nodes.Contains(members) || FindNodes(_stage.Facts.Quorate).Overlaps(nodes & members);
+        var members = _host.Cluster.MemberNodes;
+        return nodes.Contains(members) || FindNodes(_host.Facts.Quorate).Overlaps(nodes & members);
     }
 
     private ChaosKind ChooseRandomKind()
@@ -143,7 +143,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
 
     private void End()
     {
-        _stage.Report("chaos", node: null, "chaos ends");
+        _host.Report("chaos", node: null, "chaos ends");
         if (chaos.Then != ChaosEnd.Nothing)
         {
             RunVerb(new Heal(NodeSelector.All));
@@ -167,7 +167,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         var dispensable = FindNodes(node => HasEnoughVotes(_allNodes - node - _damagedNodes));
         if (dispensable.IsEmpty) return;
         var node = NodeSelector.Of(NodeSelectorResolver.PickRandom(dispensable, count: 1, _random));
-        var draw = new ChaosDraw(_stage.Cluster, _random.Below, Forever);
+        var draw = new ChaosDraw(_host.Cluster, _random.Below, Forever);
         var badLink =
             new LinkChange { Latency = draw.UpTo(leastMs: 5, mostMs: 2_000), Loss = draw.Percent(least: 1, most: 60) };
         // Heavy-tailed delays: the node sometimes stalls for seconds, like a machine that swaps.
@@ -190,7 +190,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     private NodeSet ChooseRandomCore()
     {
         var core = NodeSet.Empty;
-        var intact = FindNodes(node => !_stage.Injector.IsStoreDamaged(node)) - _damagedNodes;
+        var intact = FindNodes(node => !_host.Injector.IsStoreDamaged(node)) - _damagedNodes;
         while (core != _allNodes)
         {
             if (CanHaveQuorum(core) && _random.CoinFlip()) break;
@@ -212,7 +212,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     private void IsolateOutsiders(NodeSet core, NodeSet outsiders)
     {
         // The sides of the partition. The first has all nodes that are not split off.
-        var groups = new List<NodeSet> { _allNodes };
+        var sides = new List<NodeSet> { _allNodes };
         foreach (var node in outsiders)
         {
             var selector = NodeSelector.Of(NodeSet.Of(node));
@@ -228,21 +228,21 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
                     RunVerb(new Pause(selector), Forever);
                     break;
                 default:
-                    groups[0] -= node;
-                    groups.Add(NodeSet.Of(node));
+                    sides[0] -= node;
+                    sides.Add(NodeSet.Of(node));
                     break;
             }
         }
 
-        if (groups.Count > 1) RunVerb(new Partition(PartitionShape.Groups, groups));
+        if (sides.Count > 1) RunVerb(new Partition(PartitionShape.Groups, sides));
         if (outsiders.IsEmpty) return;
-        var cluster = _stage.Cluster;
-        _stage.Report("core", node: null, $"{cluster.NamesOf(core)} must go on without {cluster.NamesOf(outsiders)}");
+        var cluster = _host.Cluster;
+        _host.Report("core", node: null, $"{cluster.NamesOf(core)} must go on without {cluster.NamesOf(outsiders)}");
     }
 
     private void PowerOnCore(NodeSet core)
     {
-        var poweredOff = FindNodes(node => !_stage.Facts.HasPower(node)) & core;
+        var poweredOff = FindNodes(node => !_host.Facts.HasPower(node)) & core;
         if (!poweredOff.IsEmpty) RunVerb(new PowerOn(NodeSelector.Of(poweredOff)));
     }
 
@@ -254,8 +254,8 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
         // So start the nodes once more later. Until then, keep the run going while too few of them are up for quorum,
         // because a run that ended in that state could not check invariant L1, that the cluster converges.
         var hasStartedAgain = false;
-        _stage.IsRecoveryPending = () => !hasStartedAgain && !CanHaveQuorum(FindNodes(_stage.Facts.IsUp) & core);
-        _stage.Schedule(RequestDrainTime, () =>
+        _host.IsRecoveryPending = () => !hasStartedAgain && !CanHaveQuorum(FindNodes(_host.Facts.IsUp) & core);
+        _host.Schedule(RequestDrainTime, () =>
         {
             hasStartedAgain = true;
             StartCoreNodes(core);
@@ -265,7 +265,7 @@ internal sealed class ChaosRun(StepExecution run, Chaos chaos, Action onDone)
     private void StartCoreNodes(NodeSet core)
     {
         PowerOnCore(core);
-        var dead = FindNodes(node => _stage.Injector.HasBooted(node) && !_stage.Facts.IsUp(node)) & core;
+        var dead = FindNodes(node => _host.Injector.HasBooted(node) && !_host.Facts.IsUp(node)) & core;
         if (!dead.IsEmpty) RunVerb(new Restart(NodeSelector.Of(dead), SpanDistribution.Zero));
     }
 

@@ -78,16 +78,16 @@ public sealed record Crash(NodeSelector Nodes, SpanDistribution? DownFor, bool L
         .Mapping;
 
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => resolver.CreateVerbsWithDowntime(
-        resolver.ResolvePowered(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down });
+        resolver.ResolvePowered(Nodes), DownFor, (nodes, downtime) => this with { Nodes = nodes, DownFor = downtime });
 
     internal override Action Execute(IScenarioHost stage)
     {
         foreach (var node in Nodes.Named)
         {
             stage.Injector.CutPower(node, "crashes", keepsUnsynced: !LoseUnsynced);
-            if (DownFor is not { } down) continue;
+            if (DownFor is not { } downtime) continue;
             // Resolve has drawn a fixed downtime from the distribution, which First holds.
-            stage.Schedule(down.First, () =>
+            stage.Schedule(downtime.First, () =>
             {
                 if (!stage.Facts.HasPower(node)) stage.Injector.PowerOn(node, BootsIn);
             });

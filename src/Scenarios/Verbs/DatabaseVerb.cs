@@ -8,14 +8,14 @@ namespace Ocf.Scenarios;
 internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVerb
 {
     /// <summary>A sentinel for the cancel command, which has no goal.</summary>
-    private static readonly DatabaseGoal Cancel = new((DatabaseTask)(-1));
+    private static readonly DatabaseGoal CancelSentinel = new((DatabaseTask)(-1));
 
     private static readonly (string Word, DatabaseGoal Value)[] GoalNames =
     [
         ("restart", new(DatabaseTask.Restart)), ("restore", new(DatabaseTask.Restore)),
         ("restore-latest", new(DatabaseTask.Restore, DatabaseGoal.Latest)),
         ("undo-restore", DatabaseGoal.RestoreTo(RestoreTarget.SetAside)), ("upgrade", new(DatabaseTask.Upgrade)),
-        ("undo-upgrade", new(DatabaseTask.Undo)), ("cancel", Cancel),
+        ("undo-upgrade", new(DatabaseTask.Undo)), ("cancel", CancelSentinel),
     ];
 
     internal static VerbKind Definition { get; } = new(
@@ -52,7 +52,7 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.OrderDatabase];
 
-    private string Command => Array.Find(GoalNames, each => each.Value == (Goal ?? Cancel)).Word;
+    private string Command => Array.Find(GoalNames, each => each.Value == (Goal ?? CancelSentinel)).Word;
 
     internal override YamlNode Write(StepWriter steps) =>
         new MappingBuilder().Add("id", steps.Cluster.Resources[Resource].Id).Add("do", Command).Mapping;
@@ -69,8 +69,8 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
     {
         if (reading.ReadMapping(value) is not { } step) return null;
         var resource = reading.ResolveResource(step.Require("id"));
-        var goal = reading.Values.Word(step.Require("do"), "'do'", Cancel, GoalNames);
+        var goal = reading.Values.Word(step.Require("do"), "'do'", CancelSentinel, GoalNames);
         step.Finish();
-        return resource is { } resourceIndex ? new DatabaseVerb(resourceIndex, goal == Cancel ? null : goal) : null;
+        return resource is { } resourceIndex ? new DatabaseVerb(resourceIndex, goal == CancelSentinel ? null : goal) : null;
     }
 }

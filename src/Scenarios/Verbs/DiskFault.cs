@@ -114,14 +114,14 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
 
     public override VerbKind Kind => Definition;
 
-    public override Lasting Lasts => ChangesDisk ? Lasting.UntilBoot : Lasting.UntilEnded;
+    public override Lasting Lasts => IsDiskReplacement ? Lasting.UntilBoot : Lasting.UntilEnded;
 
     /// <summary>Whether the fault is a one-time event that cannot be undone.</summary>
-    public bool IsDamage => ChangesDisk
+    public bool IsDamage => IsDiskReplacement
         || How is DiskFaultKind.BitRot or DiskFaultKind.RotTail or DiskFaultKind.Misdirect or DiskFaultKind.Snapshot;
 
     /// <summary>Whether the node restarts on another disk, which lacks the promises that it had persisted.</summary>
-    internal bool ChangesDisk => ReplacesDisk(How);
+    internal bool IsDiskReplacement => ReplacesDisk(How);
 
     internal override FailureDomain Domain => How switch
     {
@@ -148,7 +148,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
         .AddSpan("takes", Takes == SpanDistribution.Zero ? null : Takes)
         .Mapping;
 
-    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => ChangesDisk
+    internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => IsDiskReplacement
         ? resolver.CreateVerbsWithDowntime(
             resolver.ResolveAny(Nodes), Takes,
             (nodes, downtime) => this with { Nodes = nodes, Takes = downtime ?? SpanDistribution.Zero })
@@ -156,7 +156,7 @@ public sealed record DiskFault(NodeSelector Nodes, DiskFaultKind How, SpanDistri
 
     internal override Action Execute(IScenarioHost stage)
     {
-        if (ChangesDisk)
+        if (IsDiskReplacement)
         {
             // Resolve has drawn a fixed downtime, which Takes.First holds.
             foreach (var node in Nodes.Named)

@@ -172,7 +172,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
     {
         if (reading.ReadMapping(value) is not { } fault) return null;
         reading.ReadFor(fault);
-        var device = FindDevice(reading, fault.Require("device"));
+        var deviceIndex = FindDevice(reading, fault.Require("device"));
         var how = reading.Values.Word(fault.Get("how"), "'how'", DeviceFaultKind.Error, KindNames);
         var isSlow = how is DeviceFaultKind.Slow or DeviceFaultKind.Late or DeviceFaultKind.DriverSlow;
         var duration = how == DeviceFaultKind.NoMetaData
@@ -181,16 +181,16 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         var count = reading.ReadCount(fault);
         var from = reading.ReadNodes(fault.Get("from"), "'from'") ?? NodeSelector.All;
         fault.Finish();
-        if (device >= 0 && FindMissingAgent(reading.Cluster.Fencing[device], how) is { } agent)
+        if (deviceIndex >= 0 && FindRequiredAgentIfMissing(reading.Cluster.Fencing[deviceIndex], how) is { } agent)
             reading.ReportError(
                 value.Place, Codes.Contradiction, $"'how: {Words.Of(KindNames, how)}' needs a device with {agent}");
-        return device < 0 ? null : new FailDevice(device, how, count, duration) { From = from };
+        return deviceIndex < 0 ? null : new FailDevice(deviceIndex, how, count, duration) { From = from };
     }
 
     /// <summary>
     /// Returns the agent that the fault requires and the device does not have, or null if the fault is possible.
     /// </summary>
-    private static string? FindMissingAgent(FencingDevice device, DeviceFaultKind how) => how switch
+    private static string? FindRequiredAgentIfMissing(FencingDevice device, DeviceFaultKind how) => how switch
     {
         DeviceFaultKind.Unshared when !device.IsPoisonPill => "fence_poison_pill",
         DeviceFaultKind.DriverError or DeviceFaultKind.DriverSlow when !device.IsWatchdog =>

@@ -200,7 +200,7 @@ public sealed record FailResource(
         var action = ReadAction(reading, fault, how);
         var duration = reading.ReadSlowDuration(fault, how == ResourceFaultKind.Slow, "'how: slow'");
         var exitCode = reading.Values.Number(
-            fault.Get("rc"), "'rc'", GetDefaultExitCode(how, action), least: 0, most: 255);
+            fault.Get("rc"), "'rc'", GetDefaultExitCode(how, action), min: 0, max: 255);
         var count = reading.ReadCount(fault);
         fault.Finish();
         return resource is { } resourceIndex
@@ -210,19 +210,19 @@ public sealed record FailResource(
 
     private static AgentAction ReadAction(VerbParseContext reading, MappingReader fault, ResourceFaultKind how)
     {
-        var node = how switch
+        var actionNode = how switch
         {
             ResourceFaultKind.Die => fault.Get("action"),
             ResourceFaultKind.Report => null,
             _ => fault.Require("action"),
         };
-        if (how == ResourceFaultKind.Die && node is not null)
+        if (how == ResourceFaultKind.Die && actionNode is not null)
             reading.ReportError(
-                node.Place, Codes.Contradiction, "a resource that dies takes no 'action': no agent is asked");
-        var action = reading.Values.Word(node, "'action'", AgentAction.Monitor, ActionNames);
-        if (how == ResourceFaultKind.Partial && action == AgentAction.Monitor && node is not null)
+                actionNode.Place, Codes.Contradiction, "a resource that dies takes no 'action': no agent is asked");
+        var action = reading.Values.Word(actionNode, "'action'", AgentAction.Monitor, ActionNames);
+        if (how == ResourceFaultKind.Partial && action == AgentAction.Monitor && actionNode is not null)
             reading.ReportError(
-                node.Place,
+                actionNode.Place,
                 Codes.Contradiction,
                 "'how: partial' needs 'action: start' or 'action: stop': a monitor has no effect to leave behind");
         return action;

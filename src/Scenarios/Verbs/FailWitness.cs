@@ -150,7 +150,7 @@ internal sealed record FailWitness(WitnessFault Fault) : DirectVerb
 
     private static ChaosKind CreateFaultKind(string name, string description, int weight, WitnessFaultKind how) => new(
         name, description, weight, ChaosNeeds.Witness, IsSafe: true,
-        verb => verb is FailWitness each && each.Fault.Kind == how,
+        verb => verb is FailWitness failWitness && failWitness.Fault.Kind == how,
         draw =>
         {
             // With several witnesses, hit one of them or all. The empty name stands for all.

@@ -25,10 +25,10 @@ internal sealed record FaultBudget(
     /// <summary>
     /// The random stream that decides at each transition whether a move follows. Its highest choice means yes.
     /// </summary>
-    public const string MomentDomain = "budget-moment";
+    public const string TimingStreamName = "budget-moment";
 
     /// <summary>The stream that picks the kind of each move, and then its nodes.</summary>
-    public const string MoveDomain = "budget-move";
+    public const string MoveStreamName = "budget-move";
 
     private const int MaxFaults = 100;
 
@@ -107,7 +107,7 @@ internal sealed record FaultBudget(
         if (reading.InRolling)
             reading.ReportError(value.Place, Codes.Contradiction, "'fault-budget' cannot stand inside 'rolling'");
         if (reading.ReadMapping(value) is not { } budget) return null;
-        var faults = reading.Values.Number(budget.Require("faults"), "'faults'", otherwise: 1, least: 1, MaxFaults);
+        var faults = reading.Values.Number(budget.Require("faults"), "'faults'", otherwise: 1, min: 1, MaxFaults);
         var mixNode = budget.Require("mix");
         var mix = ReadChoices(reading, mixNode, "'mix'", BudgetMove.Faults, kind => kind.Name);
         var transitions = budget.Get("transitions") is { } transitionsNode

@@ -27,13 +27,13 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
     /// <summary>If the cluster is never calm, the next move comes after this multiple of the calm time.</summary>
     private const int MaxWaitFactor = 12;
 
-    private readonly IScenarioHost _stage = run.Stage;
-    private readonly RandomSource _timingRandom = new(run.Stage.Choices, FaultBudget.MomentDomain, owner: "");
-    private readonly RandomSource _moveRandom = new(run.Stage.Choices, FaultBudget.MoveDomain, owner: "");
+    private readonly IScenarioHost _host = run.Host;
+    private readonly RandomSource _timingRandom = new(run.Host.Choices, FaultBudget.TimingStreamName, owner: "");
+    private readonly RandomSource _moveRandom = new(run.Host.Choices, FaultBudget.MoveStreamName, owner: "");
     private int _faultsLeft = budget.FaultCount;
 
     // Repairs are free, but bounded: a cluster may fence a machine each time that it is switched on.
-    private int _freeRepairsLeft = budget.FaultCount * run.Stage.Cluster.MemberNodes.Count;
+    private int _freeRepairsLeft = budget.FaultCount * run.Host.Cluster.MemberNodes.Count;
 
     // The number of verbs that have begun and not ended.
     private int _activeMoves;
@@ -56,11 +56,11 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
     // The last transition, move or boot. The calm time counts from here.
     private TimeSpan _lastActivityAt;
 
-    private NodeSet Members => _stage.Cluster.MemberNodes;
+    private NodeSet Members => _host.Cluster.MemberNodes;
 
     public void Begin()
     {
-        _lastActivityAt = _stage.Now;
+        _lastActivityAt = _host.Now;
         _lastMoveAt = _lastActivityAt;
 
         // A later rollback needs a snapshot to go back to.
@@ -72,23 +72,23 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
 
     // Defer the move: a transition is observed in the middle of a node's step, which a move must not disturb.
     private void AwaitTransition() =>
-        _stage.RunWhen(() => _isFinished || IsAtTransition(), () => _stage.Schedule(TimeSpan.Zero, OnTransition));
+        _host.RunWhen(() => _isFinished || IsAtTransition(), () => _host.Schedule(TimeSpan.Zero, OnTransition));
 
     private bool IsAtTransition() =>
-        _stage.Facts is ITransitionTruth truth && budget.Transitions.Any(each => !truth.NodesAt(each).IsEmpty);
+        _host.Facts is ITransitionTruth truth && budget.Transitions.Any(each => !truth.NodesAt(each).IsEmpty);
 
     private void OnTransition()
     {
         if (_isFinished) return;
-        _lastActivityAt = _stage.Now;
+        _lastActivityAt = _host.Now;
         if (_faultsLeft > 0 && _timingRandom.Below(TransitionsPerMove) == TransitionsPerMove - 1) TryMove();
         AwaitTransition();
     }
 
     /// <summary>Polls, four times in each calm time, whether the cluster is calm or the next move is overdue.</summary>
-    private void AwaitCalm() => _stage.Schedule(budget.CalmTime / 4, () =>
+    private void AwaitCalm() => _host.Schedule(budget.CalmTime / 4, () =>
     {
-        var now = _stage.Now;
+        var now = _host.Now;
         if (!Members.Where(IsBooting).IsEmpty) _lastActivityAt = now;
         var isCalm = now - _lastActivityAt >= budget.CalmTime;
         var isMoveOverdue = now - _lastMoveAt >= budget.CalmTime * MaxWaitFactor;
@@ -97,7 +97,7 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
         else AwaitCalm();
     });
 
-    private bool IsBooting(NodeId node) => _stage.Facts.HasPower(node) && !_stage.Injector.HasBooted(node);
+    private bool IsBooting(NodeId node) => _host.Facts.HasPower(node) && !_host.Injector.HasBooted(node);
 
     private void OnCalm()
     {
@@ -108,7 +108,7 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
         _faultsLeft = 0;
         var isOutOfRounds = _repairRounds == MaxRepairRounds;
         _repairRounds++;
-        _isFinished = isOutOfRounds || !TryRepair();
+        _isFinished = isOutOfRounds || !TryMakeFinalRepair();
     }
 
     /// <summary>
@@ -117,15 +117,15 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
     /// </summary>
     private bool TryMove()
     {
-        var possible = budget.Mix.Append(BudgetMove.SwitchOn).Append(BudgetMove.Rejoin).Where(IsAllowed)
-            .Select(each => (Kind: each, Targets: each.FindTargets(_stage).ToList()))
+        var possible = budget.Mix.Append(BudgetMove.PowerOnMove).Append(BudgetMove.HealMove).Where(IsAllowed)
+            .Select(each => (Kind: each, Targets: each.FindTargets(_host).ToList()))
             .Where(each => each.Targets.Count > 0).ToList();
         if (possible.Count == 0) return false;
         var (kind, targets) = Pick(possible);
-        var verb = kind.CreateVerb(_stage.Cluster, Pick(targets));
+        var verb = kind.CreateVerb(_host.Cluster, Pick(targets));
         ChargeBudget(kind);
-        if (kind == BudgetMove.Split) _isSplit = true;
-        else if (kind == BudgetMove.Rejoin) _isSplit = false;
+        if (kind == BudgetMove.PartitionMove) _isSplit = true;
+        else if (kind == BudgetMove.HealMove) _isSplit = false;
         if (verb is DiskFault { How: not DiskFaultKind.RolledBack } disk) _emptiedNodes |= disk.Nodes.Named;
 
         // A recovery gives up the history of the absent nodes. And once all disks are empty, the cluster may be founded
@@ -154,7 +154,7 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
 
     private bool IsAllowed(BudgetMove kind)
     {
-        if (kind == BudgetMove.Rejoin) return _isSplit;
+        if (kind == BudgetMove.HealMove) return _isSplit;
         return kind != BudgetMove.Disable || _disableCommand is null;
     }
 
@@ -164,9 +164,9 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
     /// Makes the next of the operator's final repairs, one at a time so that the cluster passes through each state.
     /// Returns false if nothing is left to repair.
     /// </summary>
-    private bool TryRepair()
+    private bool TryMakeFinalRepair()
     {
-        var facts = _stage.Facts;
+        var facts = _host.Facts;
         var poweredOff = Members.Where(node => !facts.HasPower(node));
         if (_isSplit || !poweredOff.IsEmpty)
         {
@@ -195,13 +195,13 @@ internal sealed class FaultBudgetRun(StepExecution run, FaultBudget budget, Acti
 
     private void RunVerb(Verb verb, TimeSpan? duration = null)
     {
-        _lastActivityAt = _stage.Now;
+        _lastActivityAt = _host.Now;
         _lastMoveAt = _lastActivityAt;
         _activeMoves++;
         run.Execute(verb, duration is { } span ? SpanDistribution.Fixed(span) : null, () =>
         {
             _activeMoves--;
-            _lastActivityAt = _stage.Now;
+            _lastActivityAt = _host.Now;
         });
     }
 }

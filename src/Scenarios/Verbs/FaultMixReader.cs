@@ -64,7 +64,7 @@ internal sealed class FaultMixReader(VerbParseContext reading)
                 name.Place, Codes.Contradiction,
                 $"'{name.Value}' cannot happen here: the cluster has {DescribeObstacle(kind)}");
         mix.Add(
-            new ChaosShare(kind, reading.Values.Number(weight, $"'{name.Value}'", kind.Weight, least: 1, MaxWeight)));
+            new ChaosShare(kind, reading.Values.Number(weight, $"'{name.Value}'", kind.Weight, min: 1, MaxWeight)));
     }
 
     private static string DescribeObstacle(ChaosKind kind) => kind.Needs switch

@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 {
     /// <summary>The selector for a step that names no node.</summary>
-    internal static NodeSelector Anywhere { get; } = new(Choices: []);
+    internal static NodeSelector AnyQuorateNode { get; } = new(Choices: []);
 
     internal static VerbKind Definition { get; } = new(
         "grant", VerbFamily.Operator,
@@ -34,7 +34,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         [
             ChaosKind.ForCommand(
                 "grant", "An operator grants a ticket, and later revokes it.", ChaosNeeds.Tickets,
-                verb => verb is Grant, draw => new Grant(draw.RandomTicket, Anywhere)),
+                verb => verb is Grant, draw => new Grant(draw.RandomTicket, AnyQuorateNode)),
         ],
     };
 
@@ -46,7 +46,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 
     public override bool IsEndedBy(Verb later) => later is Revoke revoke && revoke.TicketGrant.Ticket == Ticket;
 
-    private bool IsAnywhere => ReferenceEquals(Nodes, Anywhere);
+    private bool UsesAnyQuorateNode => ReferenceEquals(Nodes, AnyQuorateNode);
 
     internal override YamlNode Write(StepWriter steps) => WriteKeys(steps).Mapping;
 
@@ -61,16 +61,16 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
         {
             stage.Injector.OperatorIntent.PendingGrants.Remove(Ticket);
             // A grant that names no node, as in a swarm, leaves the ticket granted while another step's grant lasts.
-            if (!IsAnywhere || !stage.Injector.OperatorIntent.PendingGrants.Contains(Ticket))
+            if (!UsesAnyQuorateNode || !stage.Injector.OperatorIntent.PendingGrants.Contains(Ticket))
                 SetTicketState(stage, state: null);
         };
     }
 
     internal MappingBuilder WriteKeys(StepWriter steps) =>
-        new MappingBuilder().Add("ticket", Ticket).Add("node", IsAnywhere ? null : steps.Nodes.Write(Nodes));
+        new MappingBuilder().Add("ticket", Ticket).Add("node", UsesAnyQuorateNode ? null : steps.Nodes.Write(Nodes));
 
-    internal Grant ResolveNodes(NodeSelectorResolver choose) =>
-        IsAnywhere ? this : this with { Nodes = choose.ResolveRunning(Nodes) };
+    internal Grant ResolveNodes(NodeSelectorResolver resolver) =>
+        UsesAnyQuorateNode ? this : this with { Nodes = resolver.ResolveRunning(Nodes) };
 
     /// <summary>Grants the ticket, puts it in standby or revokes it.</summary>
     /// <param name="state">Null revokes the ticket.</param>
@@ -90,7 +90,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
             var change = new ChangeTicket(Ticket, state == AttributeName.Granted, IsForced: false);
             var lease = new LeaseCommand(stage, command, change);
             stage.Report(Kind.Name, node: null, $"an operator {text}");
-            if (IsAnywhere) lease.Send(targetNode: null);
+            if (UsesAnyQuorateNode) lease.Send(targetNode: null);
             else
                 foreach (var node in stage.GetTargets(Nodes, command))
                     lease.Send(node);
@@ -99,7 +99,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 
         var request = new AttributeRequest(
             stage, command, new SetAttribute(AttributeName.Ticket(Ticket), state, TimeSpan.Zero));
-        if (IsAnywhere)
+        if (UsesAnyQuorateNode)
         {
             stage.Report(Kind.Name, node: null, $"an operator {text}");
             request.SendUntilCommitted();
@@ -119,7 +119,7 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
     internal static Grant? Read(VerbParseContext reading, MappingReader mapping)
     {
         var ticket = reading.Values.Scalar(mapping.Require("ticket"), "'ticket'")?.Value;
-        var nodes = mapping.Get("node") is { } node ? reading.ReadNodes(node, "'node'") : Anywhere;
+        var nodes = mapping.Get("node") is { } node ? reading.ReadNodes(node, "'node'") : AnyQuorateNode;
         mapping.Finish();
         return nodes is not null && ticket is not null ? new Grant(ticket, nodes) : null;
     }

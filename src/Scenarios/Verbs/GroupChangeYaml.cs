@@ -28,7 +28,7 @@ internal static class GroupChangeYaml
             var index = reading.ResolveGroup(mapping.Require("id"));
             var membersNode = mapping.Get("members");
             var cloneMax =
-                values.Number(mapping.Get("clone-max"), "'clone-max'", otherwise: 0, least: 1, NodeSet.Capacity);
+                values.Number(mapping.Get("clone-max"), "'clone-max'", otherwise: 0, min: 1, NodeSet.Capacity);
             string[] members =
                 [.. values.List(membersNode, "'members'")
                     .Select(member => values.Scalar(member, "an id")?.Value ?? "")];

@@ -53,7 +53,7 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
         .Mapping;
 
     internal override IReadOnlyList<Verb> Resolve(NodeSelectorResolver resolver) => resolver.CreateVerbsWithDowntime(
-        resolver.ResolveRunning(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down });
+        resolver.ResolveRunning(Nodes), DownFor, (nodes, downtime) => this with { Nodes = nodes, DownFor = downtime });
 
     /// <summary>Killing an agent has an effect only if one is running. Null selects the default rule.</summary>
     internal override bool? HasEffectOn(IFacts facts) => Process == KilledProcess.Agent && facts is IExactTruth exact
@@ -72,7 +72,7 @@ public sealed record Kill(NodeSelector Nodes, SpanDistribution? DownFor, KilledP
 
             stage.Injector.Kill(node, "is killed");
             // Resolve has drawn a fixed downtime from the distribution, which First holds.
-            if (DownFor is { } down) stage.Schedule(down.First, () => stage.Injector.Start(node));
+            if (DownFor is { } downtime) stage.Schedule(downtime.First, () => stage.Injector.Start(node));
         }
 
         return NoUndo;

@@ -21,16 +21,16 @@ internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetC
         new MappingBuilder().Add(Inner.Kind.Name, Inner.Write(new StepWriter(TargetCluster, steps: []))).Mapping;
 
     internal override void Run(StepExecution run, Action onDone) =>
-        run.Stage.RunOnOtherCluster(stage => run.ExecuteOn(stage, Inner, onDone));
+        run.Host.RunOnOtherCluster(stage => run.ExecuteOn(stage, Inner, onDone));
 
     internal static Verb? Read(VerbParseContext reading, YamlMapping value)
     {
         if (reading.Context.OtherCluster is not { } otherContext)
-            return Refuse(Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add or correct that key");
+            return ReportErrorAndReturnNull(Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add or correct that key");
         if (value.Entries is not [var (key, arguments)])
-            return Refuse(Codes.NotOneVerb, "'other-site' takes one verb, such as crash; 'for' stands beside it");
+            return ReportErrorAndReturnNull(Codes.NotOneVerb, "'other-site' takes one verb, such as crash; 'for' stands beside it");
         if (otherContext.Verbs.Find(key.Value) is not { } kind)
-            return Refuse(
+            return ReportErrorAndReturnNull(
                 Codes.NotOneVerb,
                 $"'other-site' takes one verb, and '{key.Value}' is none."
                 + Suggestion.Hint(key.Value, otherContext.Verbs.Kinds.Select(each => each.Name), "verbs"));
@@ -40,14 +40,14 @@ internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetC
         // 'for' may be written beside 'other-site' or inside the inner verb. Either way it is the step's duration.
         reading.Duration = innerReading.Duration;
         if (innerReading.Duration is not null && kind.For is UseOfFor.Refused or UseOfFor.DownFor)
-            return Refuse(Codes.Contradiction, $"'{kind}' takes no 'for'");
+            return ReportErrorAndReturnNull(Codes.Contradiction, $"'{kind}' takes no 'for'");
         if (innerReading.Duration is null && kind.For == UseOfFor.Needed)
-            return Refuse(Codes.MissingKey, $"'{kind}' lacks 'for': {kind.ForSays}");
+            return ReportErrorAndReturnNull(Codes.MissingKey, $"'{kind}' lacks 'for': {kind.ForSays}");
         return verb.GetParts(otherContext.Cluster).FirstOrDefault(AffectsWholeRun) is { } part
-            ? Refuse(Codes.Contradiction, $"this '{part.Kind}' cannot stand inside 'other-site'")
+            ? ReportErrorAndReturnNull(Codes.Contradiction, $"this '{part.Kind}' cannot stand inside 'other-site'")
             : new OtherClusterVerb(verb, otherContext.Cluster);
 
-        Verb? Refuse(string code, string message)
+        Verb? ReportErrorAndReturnNull(string code, string message)
         {
             reading.ReportError(value.Place, code, message);
             return null;

@@ -6,10 +6,10 @@ namespace Ocf.Scenarios;
 /// Generates random groups for a partition shape. Nodes reach the nodes of their own groups, so a shape in which
 /// reachability is not transitive becomes overlapping groups.
 /// </summary>
-internal sealed class PartitionGenerator(NodeSelectorResolver chooser)
+internal sealed class PartitionGenerator(NodeSelectorResolver resolver)
 {
-    private readonly NodeSet _allNodes = chooser.All;
-    private readonly RandomSource _random = chooser.RandomSource;
+    private readonly NodeSet _allNodes = resolver.All;
+    private readonly RandomSource _random = resolver.RandomSource;
 
     public IReadOnlyList<NodeSet> Generate(PartitionShape shape) => shape switch
     {
@@ -17,7 +17,7 @@ internal sealed class PartitionGenerator(NodeSelectorResolver chooser)
         PartitionShape.MajorityMinority =>
             SplitOff(NodeSelectorResolver.PickRandom(_allNodes, _allNodes.Count / 2 + 1, _random)),
         PartitionShape.IsolateOne => SplitOff(NodeSelectorResolver.PickRandom(_allNodes, count: 1, _random)),
-        PartitionShape.IsolateCoordinator => SplitOff(chooser.FindCoordinator()),
+        PartitionShape.IsolateCoordinator => SplitOff(resolver.FindCoordinator()),
         PartitionShape.Ring => CoverWithCliques(BuildRingLinks()),
         PartitionShape.Random => CoverWithCliques(BuildRandomLinks()),
         PartitionShape.Bridge => BuildBridgeGroups(),
@@ -54,9 +54,9 @@ internal sealed class PartitionGenerator(NodeSelectorResolver chooser)
 
     private IReadOnlyList<NodeSet> BuildBridgeGroups()
     {
-        var middle = NodeSelectorResolver.PickRandom(_allNodes, count: 1, _random);
-        var side = NodeSelectorResolver.PickRandom(_allNodes - middle, (_allNodes.Count - 1) / 2, _random);
-        return side.IsEmpty ? [_allNodes] : [side | middle, _allNodes - side];
+        var bridge = NodeSelectorResolver.PickRandom(_allNodes, count: 1, _random);
+        var side = NodeSelectorResolver.PickRandom(_allNodes - bridge, (_allNodes.Count - 1) / 2, _random);
+        return side.IsEmpty ? [_allNodes] : [side | bridge, _allNodes - side];
     }
 
     private NodeSet[] BuildRandomLinks()
@@ -79,15 +79,15 @@ internal sealed class PartitionGenerator(NodeSelectorResolver chooser)
     private List<NodeSet> CoverWithCliques(NodeSet[] reachable)
     {
         var groups = new List<NodeSet>();
-        var covered = new NodeSet[reachable.Length];
+        var sharesGroupWith = new NodeSet[reachable.Length];
         foreach (var first in _allNodes)
         {
             // Add cliques until the node is in a group, and shares one with each node that it reaches.
-            while (covered[first.Index].IsEmpty || !(reachable[first.Index] - covered[first.Index] - first).IsEmpty)
+            while (sharesGroupWith[first.Index].IsEmpty || !(reachable[first.Index] - sharesGroupWith[first.Index] - first).IsEmpty)
             {
-                var uncovered = reachable[first.Index] - covered[first.Index] - first;
+                var uncovered = reachable[first.Index] - sharesGroupWith[first.Index] - first;
                 var group = GrowClique(first, reachable, uncovered);
-                foreach (var node in group) covered[node.Index] |= group;
+                foreach (var node in group) sharesGroupWith[node.Index] |= group;
                 groups.Add(group);
             }
         }

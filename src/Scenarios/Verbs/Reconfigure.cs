@@ -157,7 +157,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             mapping.Add(
                 "fencing", new YamlSequence(Place: default, [.. Change.Devices.Select(each => Write(each, cluster))]));
         // The default value is the opposite, so that these two flags are written even when they are false.
-        if (Change.IsTwoNode is { } isPair) mapping.AddFlag("two-node", isPair, !isPair);
+        if (Change.IsTwoNode is { } isTwoNode) mapping.AddFlag("two-node", isTwoNode, !isTwoNode);
         if (Change.WaitsForAll is { } waitForAll) mapping.AddFlag("wait-for-all", waitForAll, !waitForAll);
         if (Change.Quorum is { } quorum) mapping.Add("quorum", QuorumWriter.Write(quorum).Mapping);
         if (Change.Tickets is { } tickets)
@@ -217,11 +217,11 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     {
         if (reading.ReadMapping(value) is not { } mapping) return null;
         var values = reading.Values;
-        var removed = mapping.Get("remove");
-        var votes = mapping.Get("votes");
+        var removeKey = mapping.Get("remove");
+        var votesKey = mapping.Get("votes");
         var change = new ClusterChange
         {
-            Removed = removed is null ? null : reading.ResolveGroup(removed),
+            Removed = removeKey is null ? null : reading.ResolveGroup(removeKey),
             Preferred = ReadPreferred(reading, mapping.Get("prefer")),
             Groups = GroupChangeYaml.Read(reading, mapping.Get("groups")),
             Alias = ReadAlias(reading, mapping),
@@ -229,8 +229,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             HasLongComment = values.Flag(mapping.Get("long"), "'long'", otherwise: false),
             Monitor = values.Time(mapping.Get("monitor"), "'monitor'", TimeSpan.Zero),
             Token = values.Time(mapping.Get("token"), "'token'", TimeSpan.Zero),
-            Votes = [.. values.List(votes, "'votes'")
-                .Select(each => values.Number(each, "a vote", otherwise: 1, least: 0, MaxVotes))],
+            Votes = [.. values.List(votesKey, "'votes'")
+                .Select(each => values.Number(each, "a vote", otherwise: 1, min: 0, MaxVotes))],
             Zones = ReadZones(reading, mapping.Get("zones")),
             Absent = ReadAbsent(reading, mapping.Get("without")),
             WaitsForAll = mapping.Get("wait-for-all") is { } waitForAll
@@ -245,33 +245,33 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         if (mapping.Get("quorum") is { } rules) change = change with { Quorum = ReadQuorum(reading, rules, change) };
         if (mapping.Get("tickets") is { } tickets)
         {
-            var ticketsReader = new TicketsText(values, reading.Cluster, addressesNeeded: false);
+            var ticketsReader = new TicketsText(values, reading.Cluster, isRealCluster: false);
             change = change with { Tickets = ticketsReader.Read(tickets) };
         }
 
         mapping.Finish();
-        Validate(reading, value, change, removed, votes);
+        Validate(reading, value, change, removeKey, votesKey);
         return new Reconfigure(change);
     }
 
     /// <summary>Reports the contradictions between the keys of a change, and between them and the cluster.</summary>
     private static void Validate(
-        VerbParseContext reading, YamlNode value, ClusterChange change, YamlNode? removed, YamlNode? votes)
+        VerbParseContext reading, YamlNode value, ClusterChange change, YamlNode? removeKey, YamlNode? votesKey)
     {
         if (change is { Groups.Count: > 0, Alias: not null })
             reading.ReportError(value.Place, Codes.Contradiction, "'groups' cannot stand beside a change of ids");
-        if (removed is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
+        if (removeKey is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
             reading.ReportError(
-                removed.Place, Codes.Contradiction,
+                removeKey.Place, Codes.Contradiction,
                 "'remove' takes no instance of a globally unique clone, and needs a cluster without constraints");
-        if (votes is null) return;
+        if (votesKey is null) return;
         var memberCount = reading.Cluster.MemberNodes.Count;
         if (change.Votes.Count != memberCount || reading.Cluster.Quorum.TwoNode)
             reading.ReportError(
-                votes.Place, Codes.Contradiction,
+                votesKey.Place, Codes.Contradiction,
                 $"'votes' needs a number for each of the {memberCount} members, and a cluster without 'two-node'");
         else if (change.Votes.Sum() == 0)
-            reading.ReportError(votes.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
+            reading.ReportError(votesKey.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
     }
 
     /// <summary>Reads <c>rename</c>, <c>regroup</c> or <c>replace</c>, of which at most one may be given.</summary>
@@ -328,8 +328,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                let votes = each.Index < change.Votes.Count ? change.Votes[each.Index] : node.Votes
                select new NodeEntry(node.Name, value.Place, votes, node.Port, ClockModel.Right) { Id = each.Item },
         ];
-        var rules = new QuorumReader(reading.Values, members, isReal: false).Read(value);
-        if (rules.TwoNode && HasPlainWatchdog(reading.Cluster))
+        var rules = new QuorumReader(reading.Values, members, isRealCluster: false).Read(value);
+        if (rules.TwoNode && HasWatchdogWithoutPoisonPill(reading.Cluster))
             reading.ReportError(
                 value.Place, Codes.Contradiction, "'two-node' allows no watchdog without a poison pill");
         var hasZones = change.Zones is { } zones ? zones.Count > 0 : VoteMajority.HasZones(reading.Cluster);
@@ -341,17 +341,17 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     private static bool ReadTwoNode(VerbParseContext reading, YamlNode value, ClusterChange change)
     {
         var cluster = reading.Cluster;
-        var isPair = reading.Values.Flag(value, "'two-node'", otherwise: false);
+        var isTwoNode = reading.Values.Flag(value, "'two-node'", otherwise: false);
         var votes = (cluster.MemberNodes - change.Absent).Select(node => cluster.Nodes[node.Index].Votes);
-        if (isPair && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0 || HasPlainWatchdog(cluster)))
+        if (isTwoNode && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0 || HasWatchdogWithoutPoisonPill(cluster)))
             reading.ReportError(
                 value.Place, Codes.Contradiction,
                 "'two-node' needs two members with one vote each, and no watchdog without a poison pill");
-        return isPair;
+        return isTwoNode;
     }
 
     /// <summary>Returns whether the cluster fences by a watchdog without a poison pill.</summary>
-    private static bool HasPlainWatchdog(ClusterConfiguration cluster) =>
+    private static bool HasWatchdogWithoutPoisonPill(ClusterConfiguration cluster) =>
         cluster.Fencing.Any(device => device.IsWatchdog && !device.IsPoisonPill);
     private static string[]? ReadZones(VerbParseContext reading, YamlNode? value)
     {

@@ -34,24 +34,24 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
 
     internal override Action Execute(IScenarioHost stage)
     {
-        var replaced = NodeSet.Empty;
+        var nodesToReplace = NodeSet.Empty;
         foreach (var node in stage.GetTargets(Nodes, Command))
         {
-            var lost = stage.Cluster.MemberNodes - (stage.Facts.ViewOf(node)?.Nodes ?? NodeSet.Empty);
-            var abortReason = lost.Where(stage.Facts.HasPower).IsEmpty ? null : "an absent member has power";
+            var absentMembers = stage.Cluster.MemberNodes - (stage.Facts.ViewOf(node)?.Nodes ?? NodeSet.Empty);
+            var abortReason = absentMembers.Where(stage.Facts.HasPower).IsEmpty ? null : "an absent member has power";
             if (!stage.CheckReachable(node, Command) || stage.ReportIfRefused(Command, abortReason)) continue;
-            stage.Injector.Recovery.Recover(node, lost, refusal =>
+            stage.Injector.Recovery.Recover(node, absentMembers, refusal =>
             {
                 if (stage.ReportIfRefused(Command, refusal)) return;
-                replaced |= lost;
-                stage.Report("command", node, $"is recovered without {stage.Cluster.NamesOf(lost)}");
+                nodesToReplace |= absentMembers;
+                stage.Report("command", node, $"is recovered without {stage.Cluster.NamesOf(absentMembers)}");
             });
         }
 
         // The undo action: the members that the recovery left out return as new machines, with empty disks.
         return () =>
         {
-            foreach (var node in replaced) stage.Injector.ReplaceDisk(node, () => Restart.PowerOnOrStart(stage, node));
+            foreach (var node in nodesToReplace) stage.Injector.ReplaceDisk(node, () => Restart.PowerOnOrStart(stage, node));
         };
     }
 }

@@ -75,14 +75,14 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
     {
         // Resolving fixes the random choices, so each resulting verb names its nodes and DownFor.First is its downtime.
         var restarts = run.Resolve(this).Actions.OfType<Restart>().ToList();
-        var pending = restarts.Sum(restart => restart.Nodes.Named.Count);
-        if (pending == 0) onDone();
+        var pendingNodeCount = restarts.Sum(restart => restart.Nodes.Named.Count);
+        if (pendingNodeCount == 0) onDone();
         foreach (var restart in restarts)
             foreach (var node in restart.Nodes.Named)
-                RestartNode(run.Stage, node, restart.DownFor.First, () =>
+                RestartNode(run.Host, node, restart.DownFor.First, () =>
                 {
-                    pending--;
-                    if (pending == 0) onDone();
+                    pendingNodeCount--;
+                    if (pendingNodeCount == 0) onDone();
                 });
     }
 
@@ -129,9 +129,9 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
             PowerOnOrStart(stage, node);
             // The node may be fenced while it boots, because the cluster must fence any node that it does not know to
             // be off. See the scenario a-restart-powers-on-a-node-that-is-fenced-while-it-boots.
-            stage.RunWhen(() => isFinished || IsMember(stage, node) || IsFencedOff(stage, node), () =>
+            stage.RunWhen(() => isFinished || HasRejoined(stage, node) || IsFencedOff(stage, node), () =>
             {
-                if (IsFencedOff(stage, node)) StartLater();
+                if (IsFencedOff(stage, node)) PowerOnAfterFencing();
                 else Finish();
             });
         }
@@ -139,7 +139,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         // Powers the fenced node on after a delay. If the node is fenced a second time, the device was probably still
         // confirming the first power-off. So later delays add the node's longest fencing timeout; otherwise the node
         // would be fenced endlessly. See the scenario a-node-that-is-switched-on-too-early-is-fenced-once-more.
-        void StartLater()
+        void PowerOnAfterFencing()
         {
             stage.Schedule(powerOnDelay, Start);
             powerOnDelay =
@@ -158,7 +158,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         stage.Facts.Fenced(node) && !stage.Facts.HasPower(node);
 
     /// <summary>Whether the node has rejoined: its view contains every healthy member that it can reach.</summary>
-    private static bool IsMember(IScenarioHost stage, NodeId node)
+    private static bool HasRejoined(IScenarioHost stage, NodeId node)
     {
         // A remote node is in no view. It has quorum once it is attached.
         if (stage.Cluster.RemoteNodes.Contains(node)) return stage.Facts.Quorate(node);

@@ -39,7 +39,7 @@ internal sealed record Revoke(Grant TicketGrant, bool IsStandby) : DirectVerb
             ChaosKind.ForCommand(
                 "revoke", "An operator revokes a ticket for a while, or puts it in standby.", ChaosNeeds.Tickets,
                 verb => verb is Revoke,
-                draw => new Revoke(new Grant(draw.RandomTicket, Grant.Anywhere), draw.CoinFlip)),
+                draw => new Revoke(new Grant(draw.RandomTicket, Grant.AnyQuorateNode), draw.CoinFlip)),
         ],
     };
 

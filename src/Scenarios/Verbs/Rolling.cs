@@ -60,10 +60,10 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
 
     internal override void Run(StepExecution run, Action onDone)
     {
-        var chooser = new NodeSelectorResolver(run.Stage, run.RandomSource, loopNode: default);
+        var resolver = new NodeSelectorResolver(run.Host, run.RandomSource, loopNode: default);
         var nodes = new List<NodeId>();
         foreach (var selector in Order.Count > 0 ? Order : [Nodes])
-            foreach (var node in chooser.ResolveAny(selector).Named)
+            foreach (var node in resolver.ResolveAny(selector).Named)
                 nodes.Add(node);
         RunStep(nodeIndex: 0, stepIndex: 0);
 
@@ -82,10 +82,10 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
 
             var step = Each[stepIndex];
             var delay = run.RandomSource.DrawTime(step.Trigger.After);
-            run.Stage.Schedule(
+            run.Host.Schedule(
                 delay,
                 () => StepExecution.Start(
-                    run.Stage, step, run.RandomSource, nodes[nodeIndex], () => RunStep(nodeIndex, stepIndex + 1)));
+                    run.Host, step, run.RandomSource, nodes[nodeIndex], () => RunStep(nodeIndex, stepIndex + 1)));
         }
     }
 
@@ -97,12 +97,12 @@ public sealed record Rolling(NodeSelector Nodes, IReadOnlyList<NodeSelector> Ord
         var nodes = reading.ReadNodes(rolling.Get("nodes"), "'nodes'") ?? NodeSelector.All;
         var order = new List<NodeSelector>();
         foreach (var item in reading.Values.List(rolling.Get("order"), "'order'"))
-            if (reading.ReadNodes(item, "'order'") is { } each)
-                order.Add(each);
-        var eachNode = rolling.Require("each");
-        var steps = new StepReader(reading.Context).ReadRollingSteps(reading.Values.List(eachNode, "'each'"));
-        if (eachNode is YamlSequence { Items.Count: 0 })
-            reading.ReportError(eachNode.Place, Codes.WrongType, "'each' is empty: nothing is done to any node");
+            if (reading.ReadNodes(item, "'order'") is { } selector)
+                order.Add(selector);
+        var stepsYaml = rolling.Require("each");
+        var steps = new StepReader(reading.Context).ReadRollingSteps(reading.Values.List(stepsYaml, "'each'"));
+        if (stepsYaml is YamlSequence { Items.Count: 0 })
+            reading.ReportError(stepsYaml.Place, Codes.WrongType, "'each' is empty: nothing is done to any node");
         rolling.Finish();
         return new Rolling(nodes, order, steps);
     }

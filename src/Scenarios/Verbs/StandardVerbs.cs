@@ -29,7 +29,7 @@ public static class StandardVerbs
         Move.Definition,
         Unmove.Definition,
         Switchover.Definition,
-        Switchover.ForcedWord,
+        Switchover.ForcePromoteDefinition,
         Maintenance.Definition,
         LockNode.Definition,
         Unmanage.Definition,

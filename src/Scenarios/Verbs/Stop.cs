@@ -34,7 +34,7 @@ public sealed record Stop : Verb
     internal override void Run(StepExecution run, Action onDone)
     {
         run.Resolve(this);
-        run.Stage.Report("stop", node: null, "the scenario ends");
-        run.Stage.Stop();
+        run.Host.Report("stop", node: null, "the scenario ends");
+        run.Host.Stop();
     }
 }

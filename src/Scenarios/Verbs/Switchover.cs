@@ -15,11 +15,11 @@ internal sealed record Switchover(OperatorAction Command, int Group, NodeSelecto
         OperatorAction.Switchover,
         "An operator makes a standby the primary, and leaves no constraint. A refusal is not repeated.");
 
-    public static VerbKind ForcedWord { get; } = CreateVerbKind(
+    public static VerbKind ForcePromoteDefinition { get; } = CreateVerbKind(
         OperatorAction.ForcePromote,
         "An operator promotes a copy of a database that has no primary, and gives up the writes that it lacks.");
 
-    public override VerbKind Kind => Command == OperatorAction.Switchover ? Definition : ForcedWord;
+    public override VerbKind Kind => Command == OperatorAction.Switchover ? Definition : ForcePromoteDefinition;
 
     internal override IReadOnlyList<Act> RequiredOperations => [Act.Command];
 

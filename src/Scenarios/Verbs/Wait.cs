@@ -48,7 +48,7 @@ public sealed record Wait(Condition Until, TimeSpan For, TimeSpan? Within) : Ver
     {
         // A wait has no random choices to resolve. The call only reports the step to the host of the run.
         run.Resolve(this);
-        var stage = run.Stage;
+        var stage = run.Host;
         var attempt = 0;
         var isFinished = false;
         if (Within is { } within)

@@ -37,10 +37,10 @@ internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbe
                 kindNode, "'kind' of a workload", kind, [.. testbed.Workloads.Select(each => (each.Name, each))]);
         // The clients of a kind with a command only send that command, so they have neither keys nor a timeout.
         var hasKeys = kind.Command is null;
-        var via = kind.UsesResource ? ReadTargetResources(reader.Require("via")) : ("", []);
-        var clients = context.Values.Number(reader.Get("clients"), "'clients'", otherwise: 4, least: 1, MaxClients);
-        var keys = hasKeys ? context.Values.Number(reader.Get("keys"), "'keys'", otherwise: 4, least: 1, MaxKeys) : 0;
-        var think = ReadThinkTime(reader, clients);
+        var target = kind.UsesResource ? ReadTargetResources(reader.Require("via")) : ("", []);
+        var clients = context.Values.Number(reader.Get("clients"), "'clients'", otherwise: 4, min: 1, MaxClients);
+        var keys = hasKeys ? context.Values.Number(reader.Get("keys"), "'keys'", otherwise: 4, min: 1, MaxKeys) : 0;
+        var thinkTime = ReadThinkTime(reader, clients);
         var from = context.Values.Time(reader.Get("from"), "'from'", TimeSpan.Zero, zeroAllowed: true);
         var untilNode = reader.Get("until");
         TimeSpan? until = untilNode is null ? null : context.Values.Time(untilNode, "'until'", TimeSpan.MaxValue);
@@ -53,7 +53,7 @@ internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbe
         reader.MarkUnsupported("on");
         reader.Finish();
         return new Workload(
-            id, kind, via.Id, via.Resources, clients, keys, think, from, until, timeout,
+            id, kind, target.Id, target.Resources, clients, keys, thinkTime, from, until, timeout,
             reader.Mapping.Place.Line);
     }
 
@@ -96,8 +96,8 @@ internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbe
                 rateNode.Place,
                 Codes.Contradiction,
                 $"{reader.Where} has 'think' and 'rate'; one says how often it asks");
-        var think = context.Values.Span(thinkNode, "'think'") ?? ExponentialWithMean(DefaultThinkTime);
-        if (context.Values.Scalar(rateNode, "'rate'") is not { } rate) return think;
+        var thinkTime = context.Values.Span(thinkNode, "'think'") ?? ExponentialWithMean(DefaultThinkTime);
+        if (context.Values.Scalar(rateNode, "'rate'") is not { } rate) return thinkTime;
         // A rate is written as COUNT/s or COUNT/m, such as 50/s.
         var parts = rate.Value.Split('/');
         if (parts.Length == 2 && parts[1] is "s" or "m"
@@ -113,6 +113,6 @@ internal sealed class WorkloadReader(ScenarioReadContext context, Testbed testbe
             rate.Place,
             Codes.BadNumber,
             $"'{rate.Value}' is not a rate; write it as 50/s or 200/m, at most {MaxRate}/s");
-        return think;
+        return thinkTime;
     }
 }

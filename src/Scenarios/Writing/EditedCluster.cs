@@ -17,26 +17,26 @@ internal sealed class EditedCluster(
     private List<string> _edits = [];
     private ClusterChange _change = new();
 
-    private ClusterEdits Edits => field ??= new ClusterEdits(original, ClusterWriter.BuildTree(original));
+    private ClusterEdits EditApplier => field ??= new ClusterEdits(original, ClusterWriter.BuildTree(original));
 
-    public string? Apply(ClusterChange change) => TryApply(_edits, change);
+    public string? Apply(ClusterChange change) => ApplyOrRefuse(_edits, change);
 
-    public string? AddEdit(string edit) => TryApply([.. _edits, edit], _change);
+    public string? AddEdit(string edit) => ApplyOrRefuse([.. _edits, edit], _change);
 
     /// <summary>Removes the last occurrence of the edit.</summary>
     public string? RemoveEdit(string edit)
     {
         var removedIndex = _edits.LastIndexOf(edit);
-        return TryApply([.. _edits.Where((_, i) => i != removedIndex)], _change);
+        return ApplyOrRefuse([.. _edits.Where((_, i) => i != removedIndex)], _change);
     }
 
     public bool KillClient() => killClient();
 
     /// <summary>Applies the edits and the change. Returns null on success, or else the reason for refusal.</summary>
-    private string? TryApply(List<string> edits, ClusterChange change)
+    private string? ApplyOrRefuse(List<string> edits, ClusterChange change)
     {
         string? error = null;
-        var edited = edits.Count == 0 ? original : Edits.Apply(edits, out error);
+        var edited = edits.Count == 0 ? original : EditApplier.Apply(edits, out error);
         if (edited is null) return error;
         var isGroupRemovalBlocked = change.Removed is { } group && !ClusterChange.CanRemove(edited, group);
         var removesNodesDespiteLocations = !change.Absent.IsEmpty && edited.Locations.Count > 0;

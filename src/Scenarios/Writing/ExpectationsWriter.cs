@@ -7,8 +7,8 @@ internal sealed class ExpectationsWriter(Scenario scenario)
     {
         var builder = new MappingBuilder();
         // Promises are the invariants to check. Named are those among them that the scenario lists explicitly.
-        var isEmpty = expect is { Claims.Count: 0, Limits.Count: 0 };
-        if (isEmpty || expect.Named.Count > 0 || !expect.Promises.SequenceEqual(scenario.Testbed.Promises))
+        var hasNoClaimsOrLimits = expect is { Claims.Count: 0, Limits.Count: 0 };
+        if (hasNoClaimsOrLimits || expect.Named.Count > 0 || !expect.Promises.SequenceEqual(scenario.Testbed.Promises))
             builder.Add("invariants", MappingBuilder.Words(ListInvariantNames(expect)));
         if (expect.WithoutExemptions.Count > 0)
             builder.Add(

@@ -16,7 +16,7 @@ public static class SimulatedCluster
     internal const string UnfencingAgent = "sim:unfencing";
 
     /// <summary>The parameters of fence devices that affect the simulation. All others are dropped.</summary>
-    private static readonly string[] ModelledParameters =
+    private static readonly string[] ModelledFenceParameters =
         ["delay", "method", "pcmk_off_action", "pcmk_reboot_action", "pcmk_status_action"];
 
     /// <summary>
@@ -30,7 +30,7 @@ public static class SimulatedCluster
 
     internal static YamlNode BuildTree(ClusterConfiguration cluster, DeviceModels? devices)
     {
-        var sanitized = MapGroups(cluster, WithoutParameters) with
+        var sanitized = MapGroups(cluster, WithOnlyModelledParameters) with
         {
             Fencing = [.. cluster.Fencing.Select(WithoutSecrets)],
             Properties = cluster.Properties with { AgentEnvironment = [] },
@@ -76,7 +76,7 @@ public static class SimulatedCluster
         device.Agent == UnfencingAgent ? FenceAbilities.Unknown with { Unfences = true } : FenceAbilities.Unknown;
 
     private static FencingDevice WithoutSecrets(FencingDevice device) =>
-        device with { Parameters = [.. device.Parameters.Where(each => ModelledParameters.Contains(each.Key))] };
+        device with { Parameters = [.. device.Parameters.Where(each => ModelledFenceParameters.Contains(each.Key))] };
 
     /// <summary>Replaces each heuristics command of the witness with one that always succeeds.</summary>
     private static T? WithoutCommands<T>(T? witness)
@@ -88,7 +88,7 @@ public static class SimulatedCluster
             },
         };
 
-    private static ResourceGroup WithoutParameters(ResourceGroup group) => group with
+    private static ResourceGroup WithOnlyModelledParameters(ResourceGroup group) => group with
     {
         Members = [.. group.Members.Select(member => member with { Parameters = [.. GetModelledParameters(member)] })],
     };

@@ -49,7 +49,7 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
     private sealed class StreamCursor(ChoiceRecording.Stream stream)
     {
         private int _position;
-        private long _lastCount;
+        private long _recordedAlternativeCount;
 
         public string Name => stream.Name;
 
@@ -63,10 +63,10 @@ public sealed class ReplayedChoices(ChoiceRecording recording, IChoices? afterwa
             if (IsAtEnd) throw new DivergedException($"{Name} wants more than the {ChoicesRead} choices that it made");
             // The lowest bit says whether a new number of alternatives follows, and the other bits are the choice.
             var encoded = ReadVarint();
-            if ((encoded & 1) != 0) _lastCount = (long)ReadVarint();
-            if (_lastCount != count)
+            if ((encoded & 1) != 0) _recordedAlternativeCount = (long)ReadVarint();
+            if (_recordedAlternativeCount != count)
                 throw new DivergedException(
-                    $"{Name} chooses among {count} where it had {_lastCount}, number {ChoicesRead}");
+                    $"{Name} chooses among {count} where it had {_recordedAlternativeCount}, number {ChoicesRead}");
             var choice = (long)(encoded >> 1);
             if (choice >= count)
                 throw new DivergedException($"{Name} has {choice} of {count} recorded, number {ChoicesRead}");

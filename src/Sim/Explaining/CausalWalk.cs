@@ -46,18 +46,18 @@ internal sealed class CausalWalk(RecordedRun run)
     /// </summary>
     public void ExplainStandstill(long eventNumber)
     {
-        var latest = 0L;
+        var lastProgressEvent = 0L;
         foreach (var node in run.Scenario.Cluster.AllNodes)
         {
             if (run.FindLastKeyEvent(eventNumber, keyEvent => keyEvent.Node == node) is not { } last) continue;
             // A node's last progress ranks just below the message that keeps repeating.
             _clues.Add(Clue.FromKeyEvent(last, ClueWeights.Stuck - 1));
-            latest = Math.Max(latest, last.Number);
+            lastProgressEvent = Math.Max(lastProgressEvent, last.Number);
         }
 
-        if (RepeatedMessageFinder.Find(run, latest, eventNumber) is { } stuck) AddClueAndEnqueueCause(stuck);
+        if (RepeatedMessageFinder.Find(run, lastProgressEvent, eventNumber) is { } repeatedMessageClue) AddClueAndEnqueueCause(repeatedMessageClue);
 
-        if (latest > 0) _eventsToExplain.Enqueue(latest);
+        if (lastProgressEvent > 0) _eventsToExplain.Enqueue(lastProgressEvent);
         Walk();
     }
 
@@ -196,9 +196,9 @@ internal sealed class CausalWalk(RecordedRun run)
     /// </summary>
     private void AddQuorumConflictClues(long eventNumber, NodeId node, QuorumDecided decided)
     {
-        var before =
+        var previousView =
             run.FindLastKeyEvent(eventNumber - 1, keyEvent => keyEvent.Node == node && keyEvent.What is ViewChanged);
-        if (before is not null) _clues.Add(Clue.FromKeyEvent(before, ClueWeights.Action));
+        if (previousView is not null) _clues.Add(Clue.FromKeyEvent(previousView, ClueWeights.Action));
         if (!decided.Quorate) return;
         foreach (var rival in ConflictFinder.FindOtherQuorateNodes(run, eventNumber, node, decided))
             AddClueAndEnqueueCause(rival);
@@ -216,17 +216,17 @@ internal sealed class CausalWalk(RecordedRun run)
     /// </summary>
     private void EnqueueKnownOffCause(long eventNumber, NodeId node)
     {
-        var since = 0L;
+        var firstKnownOffEvent = 0L;
         // Go back through the node's steps, newest first, until its set of known-off nodes was empty. The last change
         // seen before that point is the one at which the node began to count other nodes as off.
         foreach (var step in run.StepsUpTo(eventNumber, node))
         {
             if (step.Happened is not FencingChanged changed) continue;
             if (changed.KnownOff.IsEmpty) break;
-            since = step.Number;
+            firstKnownOffEvent = step.Number;
         }
 
-        if (since > 0) _eventsToExplain.Enqueue(since);
+        if (firstKnownOffEvent > 0) _eventsToExplain.Enqueue(firstKnownOffEvent);
     }
 
     /// <summary>

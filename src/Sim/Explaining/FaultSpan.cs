@@ -43,7 +43,7 @@ public static class FaultSpan
     /// </summary>
     private static long? FindLastBootTime(RecordedDeed action, RunResult run)
     {
-        var last = action.From;
+        var lastBootTime = action.From;
         foreach (var keyEvent in run.Story)
         {
             if (keyEvent.Number > action.Number) break;
@@ -52,10 +52,10 @@ public static class FaultSpan
                 change => change.Number > action.Number && change.Node == keyEvent.Node
                     && change.What is DaemonChanged { IsRunning: true });
             if (boot is null) return null;
-            last = Math.Max(last, boot.Time);
+            lastBootTime = Math.Max(lastBootTime, boot.Time);
         }
 
-        return last;
+        return lastBootTime;
     }
 
     private static bool IsNodeGoingDown(Happening what) =>

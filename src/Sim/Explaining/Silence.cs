@@ -23,15 +23,15 @@ internal static class Silence
             return lastPeerChange.Number;
 
         // Second suspect: the network.
-        var packets = FindLostPackets(run, eventNumber, receiver, silentPeer);
-        if (packets.Any(packet => packet.WasCut))
+        var lostPackets = FindLostPackets(run, eventNumber, receiver, silentPeer);
+        if (lostPackets.Any(packet => packet.WasCut))
         {
             // Prefer the last cut before the last lost packet. Blame a later cut only if there is no earlier one.
-            var cut = run.FindLastAction(packets[^1].Number, IsLinkCut) ?? run.FindLastAction(eventNumber, IsLinkCut);
+            var cut = run.FindLastAction(lostPackets[^1].Number, IsLinkCut) ?? run.FindLastAction(eventNumber, IsLinkCut);
             return cut?.Number;
         }
 
-        if (packets.Count > 0 && run.FindLastAction(eventNumber, IsLinkDegradation) is { } linkFault)
+        if (lostPackets.Count > 0 && run.FindLastAction(eventNumber, IsLinkDegradation) is { } linkFault)
             return linkFault.Number;
 
         // Last suspect: the peer or the receiver was away for a while and has since restarted or thawed, or its clock

@@ -46,7 +46,7 @@ internal static class WorldSnapshotter
         state.Add(ClockOffsetLineName, string.Create(CultureInfo.InvariantCulture, $"{ahead:0.###} ms"));
         state.Add("cannot reach", FindUnreachableNodes(world, node.Id));
         foreach (var resource in world.Configuration.Resources)
-            if (world.Truth.IsActive(resource.Index, node.Id))
+            if (world.Truth.IsPresent(resource.Index, node.Id))
                 state.Add($"really runs {resource.Id}", true);
         return state.Lines;
     }

@@ -50,7 +50,7 @@ public sealed class TraceReader
             ? null
             : new TimeSpan(Math.Max(1, (long)(ParseNumber(slotText, NumberStyles.None) & long.MaxValue)));
         var hash = ParseNumber(ReadHeaderLine(TraceHeader.Hash), NumberStyles.AllowHexSpecifier);
-        var content = new TraceContentReader(Unpack());
+        var content = new TraceContentReader(ReadContent());
         var text = content.ReadText();
         var checkpoints = content.ReadCheckpoints();
         return new RunTrace(
@@ -59,13 +59,13 @@ public sealed class TraceReader
     }
 
     /// <summary>Reads the rest of the header, verifies the size and the digest, and decompresses the content.</summary>
-    private byte[] Unpack()
+    private byte[] ReadContent()
     {
         var sizes = ReadHeaderLine(TraceHeader.Content).Split(' ');
         if (sizes.Length != 2) throw CreateDamageFault("two numbers are expected here");
         var packedSize = (long)Math.Min(ParseNumber(sizes[0], NumberStyles.None), long.MaxValue);
-        var size = ParseNumber(sizes[1], NumberStyles.None);
-        if (size > TraceHeader.MaxContentBytes) throw CreateDamageFault($"{size} bytes are more than any trace has");
+        var unpackedSize = ParseNumber(sizes[1], NumberStyles.None);
+        if (unpackedSize > TraceHeader.MaxContentBytes) throw CreateDamageFault($"{unpackedSize} bytes are more than any trace has");
         // The digest covers the header lines before the digest's own line, and the compressed content.
         var header = _bytes.AsSpan(0, _position);
         var digest = ParseNumber(ReadHeaderLine(TraceHeader.Digest), NumberStyles.AllowHexSpecifier);
@@ -87,11 +87,11 @@ public sealed class TraceReader
             throw new TraceFault(
                 $"{digestLine}:{TraceHeader.Digest.Length + 2}",
                 $"the file's digest is {actualDigest:x16} where {digest:x16} is noted: it is damaged; {RetryAdvice}");
-        return Unpack(packed.ToArray(), (int)size);
+        return ReadContent(packed.ToArray(), (int)unpackedSize);
     }
 
     /// <summary>Decompresses the content, and verifies that it has the size that the header declares.</summary>
-    private byte[] Unpack(byte[] packed, int size)
+    private byte[] ReadContent(byte[] packed, int unpackedSize)
     {
         try
         {
@@ -99,8 +99,8 @@ public sealed class TraceReader
             using var content = new MemoryStream();
             var buffer = new byte[1 << 16];
             // Stop once the declared size is exceeded, so that a damaged file cannot fill the memory.
-            while (content.Length <= size && brotli.Read(buffer) is > 0 and var read) content.Write(buffer, 0, read);
-            if (content.Length == size) return content.ToArray();
+            while (content.Length <= unpackedSize && brotli.Read(buffer) is > 0 and var read) content.Write(buffer, 0, read);
+            if (content.Length == unpackedSize) return content.ToArray();
         }
         catch (InvalidDataException)
         {

@@ -19,7 +19,7 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
     private ClusterChange _lastChange = new();
 
     /// <summary>The index of the group that the newest file lacks; null for none.</summary>
-    public int? RemovedGroup => _lastChange.Removed;
+    public int? CurrentlyRemovedGroup => _lastChange.Removed;
 
     public static AppliedFiles Attach(World world, OperatorIntent intents)
     {
@@ -59,7 +59,7 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
 
         // The test oracle (the ground truth) identifies groups by their index in the scenario, so it cannot delete one.
         // Record a removed group as disabled instead. Record a group that is back as enabled, if the file starts it.
-        if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed
+        if (CurrentlyRemovedGroup is { } restoredGroup && restoredGroup != change.Removed
             && edited.Groups[restoredGroup].Started)
             intents.RecordCommand(OperatorAction.Enable, node: default, restoredGroup, racesEarlierCommand: false);
         if (change.Removed is { } removedGroup)
@@ -83,7 +83,7 @@ internal sealed class AppliedFiles(World world, OperatorIntent intents)
     {
         var recorder = world.Truth.CommandRecorder;
         if (change.Removed is { } removedGroup) recorder.Record(OperatorAction.Disable, node: default, removedGroup);
-        if (RemovedGroup is { } restoredGroup && restoredGroup != change.Removed)
+        if (CurrentlyRemovedGroup is { } restoredGroup && restoredGroup != change.Removed)
             recorder.Record(OperatorAction.Enable, node: default, restoredGroup);
         if (change.Alias != _lastChange.Alias)
         {

@@ -17,7 +17,7 @@ namespace Ocf.Sim;
 /// known off. If it adds nodes, it is sent as a dry run and then copied to the new nodes. Then it is sent for real, and
 /// again after each answer that is neither a success nor a refusal. <c>world.Files[^1]</c> is the newest applied file.
 /// </remarks>
-internal sealed class ConfigApplyClient(World world, AppliedFiles applied, ActionScheduler script)
+internal sealed class ConfigApplyClient(World world, AppliedFiles applied, ActionScheduler scheduler)
 {
     private const string Command = "config apply";
 
@@ -91,7 +91,7 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node, removed))];
         if (ready.Length == 0)
         {
-            script.After(RetryDelay, SendPending);
+            scheduler.After(RetryDelay, SendPending);
             return;
         }
 
@@ -135,11 +135,11 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         var request = new ChangeConfiguration(
             file.Content, world.Files[^1].Agreed.Number, Timeout, MayForce(file, node), IsDryRun: !added.IsEmpty);
         _sentFile = file;
-        if (!removed.IsEmpty) RepeatLeave(removed, file);
+        if (!removed.IsEmpty) ScheduleLeaveCheck(removed, file);
         SendRequest(node, request, answer =>
         {
             var decided = answer as ChangeDecided;
-            if (decided is { Outcome: ChangeOutcome.Acceptable } && _pendingFile == file) Distribute(file, added);
+            if (decided is { Outcome: ChangeOutcome.Acceptable } && _pendingFile == file) CopyToNewNodes(file, added);
             var isDone = decided?.Outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
             // A refusal is final only if the node is still ready. Otherwise the file is tried again.
             var isRefused = decided?.Outcome == ChangeOutcome.Refused && IsReady(node, removed);
@@ -148,7 +148,7 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
             if ((isDone || isRefused) && _pendingFile == file) _pendingFile = null;
             // After a success, ask the node for the new revision before the next file is sent.
             if (isDone) SendRequest(node, new GetConfiguration(decided?.Revision ?? 0, Timeout), _ => SendPending());
-            else script.After(RetryDelay, SendPending);
+            else scheduler.After(RetryDelay, SendPending);
         });
     }
 
@@ -191,12 +191,12 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
         {
             _call = null;
             // Defer the callback, because the answer arrives during a step of the node.
-            script.After(delay: 0, () => onAnswer(answer));
+            scheduler.After(delay: 0, () => onAnswer(answer));
         });
         _call.Send(request);
     }
 
-    private void Distribute(SimFile file, NodeSet added)
+    private void CopyToNewNodes(SimFile file, NodeSet added)
     {
         _distributedFile = file;
         foreach (var node in added) world.Nodes[node.Index].ClusterFile.Provision(file);
@@ -233,13 +233,13 @@ internal sealed class ConfigApplyClient(World world, AppliedFiles applied, Actio
     /// blocks its own removal: the other nodes stay on a file that still lists it, and report a reason for lagging. The
     /// check repeats until no other node has such an outdated file, or another file has been sent.
     /// </summary>
-    private void RepeatLeave(NodeSet nodes, SimFile file) => script.After(RepeatLeaveDelay, () =>
+    private void ScheduleLeaveCheck(NodeSet nodes, SimFile file) => scheduler.After(RepeatLeaveDelay, () =>
     {
         if (file != _sentFile) return;
         var outdatedNodes =
             world.Nodes.Where(node => !nodes.Contains(node.Id) && node.Program.File.AllNodes.Overlaps(nodes))
                 .ToList();
         if (outdatedNodes.Exists(node => node.Stack?.Of<Reconfiguration>().LagReason is not null)) AskToLeave(nodes);
-        if (outdatedNodes.Count > 0) RepeatLeave(nodes, file);
+        if (outdatedNodes.Count > 0) ScheduleLeaveCheck(nodes, file);
     });
 }

@@ -12,7 +12,7 @@ namespace Ocf.Sim;
 /// minutes.
 /// </summary>
 internal sealed class DatabaseOperator(
-    World world, ActionScheduler script, IClusterEditor editor, int resource, SimReplication replication)
+    World world, ActionScheduler scheduler, IClusterEditor editor, int resource, SimReplication replication)
 {
     /// <summary>At one request per <see cref="PollInterval"/>, the operator gives up after two minutes.</summary>
     private const int MaxRequests = 240;
@@ -25,19 +25,19 @@ internal sealed class DatabaseOperator(
     /// <summary>Orders a procedure with this goal, or cancels the running procedure if the goal is null.</summary>
     public void GiveCommand(DatabaseGoal? goal)
     {
-        var date = world.Simulation.Now / TimeSpan.TicksPerMicrosecond;
+        var nowMicroseconds = world.Simulation.Now / TimeSpan.TicksPerMicrosecond;
         // A restore without a target time (0) restores to now. The simulator notes which writes it must keep.
         if (goal is { Task: DatabaseTask.Restore, Time: 0 })
         {
-            replication.Writes.RecordRestoreTarget(date);
-            goal = goal with { Time = date };
+            replication.Writes.RecordRestoreTarget(nowMicroseconds);
+            goal = goal with { Time = nowMicroseconds };
         }
 
         // The Place of an upgrade identifies the version to upgrade to.
         if (goal?.Task == DatabaseTask.Upgrade) goal = goal with { Place = new(SimReplication.FirstVersion + 1) };
         replication.Writes.IsUpgradeUndoRequested |= goal?.Task == DatabaseTask.Undo;
         world.Operators.HasSentAny = true;
-        Send(new DatabaseOrder(replication.NextId(), _resourceId, goal, Date: date));
+        Send(new DatabaseOrder(replication.NextId(), _resourceId, goal, Date: nowMicroseconds));
     }
 
     /// <summary>Sends the order, and repeats it until the cluster either objects or accepts it.</summary>
@@ -50,7 +50,7 @@ internal sealed class DatabaseOperator(
         else if (answer is Previewed { Outcome: OperatorOutcome.Done }
             or StateChanged { Result.Outcome: StateOutcome.Done })
             SuperviseProcedure(order.Goal?.Task, isVersionSet: false);
-        else script.After(PollInterval, () => Send(order));
+        else scheduler.After(PollInterval, () => Send(order));
     });
 
     /// <summary>
@@ -80,8 +80,8 @@ internal sealed class DatabaseOperator(
                 // Stop polling if the record holds no procedure, or a different one than the operator ordered.
                 if (databaseRecord?.Procedure is not { } procedure || procedure.Goal.Task != task) return;
                 // The editor returns null if it accepts the edit.
-                if (!isVersionSet && procedure.Goal.GetRequiredParameters(procedure.Stage) is { } place)
-                    isVersionSet = editor.AddEdit($"resource update {_resourceId} {place.Parameters[0]}") is null;
+                if (!isVersionSet && procedure.Goal.GetRequiredParameters(procedure.Stage) is { } requiredVersion)
+                    isVersionSet = editor.AddEdit($"resource update {_resourceId} {requiredVersion.Parameters[0]}") is null;
                 // From the stage Following on, the procedure cannot fail any more.
                 if (procedure.Stage >= DatabaseStage.Following) return;
                 if (procedure.Failure != "")
@@ -91,7 +91,7 @@ internal sealed class DatabaseOperator(
                 }
             }
 
-            script.After(PollInterval, () => SuperviseProcedure(task, isVersionSet));
+            scheduler.After(PollInterval, () => SuperviseProcedure(task, isVersionSet));
         });
     }
 
@@ -112,12 +112,12 @@ internal sealed class DatabaseOperator(
         // Defer the callback, because the answer arrives during a step of the node.
         if (ready is [])
         {
-            script.After(delay: 0, () => onAnswer(null));
+            scheduler.After(delay: 0, () => onAnswer(null));
             return;
         }
 
         var receiver = ready[_requestCount % ready.Length];
-        var call = new SimCall(receiver, answer => script.After(delay: 0, () => onAnswer(answer)));
+        var call = new SimCall(receiver, answer => scheduler.After(delay: 0, () => onAnswer(answer)));
         call.Send(request);
     }
 }

@@ -26,21 +26,21 @@ internal sealed class Epilogue(
     /// </summary>
     private static readonly TimeSpan OperatorInterval = TimeSpan.FromSeconds(30);
 
-    private readonly ConditionPoll? _poll =
+    private readonly ConditionPoll? _conditionPoll =
         isAtRest && invariants.IsChecked(OperatorsTestbed.TrueConditions) ? new(world, facts.Conditions) : null;
 
     private TimeSpan? _startTime;
-    private TimeSpan? _lastRemedyTime;
+    private TimeSpan? _deadlinesRestartedAt;
     private TimeSpan _nextStatusCheck;
 
-    public bool IsPolling => _poll is { IsOver: false };
+    public bool IsPolling => _conditionPoll is { IsOver: false };
 
     /// <summary>Advances the epilogue, which may apply remedies, and returns whether it has ended.</summary>
     /// <param name="isCalm">Nothing has changed for some seconds.</param>
     public bool Advance(TimeSpan now, bool isCalm)
     {
         if (IsPolling) return false;
-        if (_lastRemedyTime is null)
+        if (_deadlinesRestartedAt is null)
         {
             // The operator has not stepped in yet. An exemption may apply at once, so wait first. Otherwise the
             // cluster's own attempts to recover would go unchecked.
@@ -51,7 +51,7 @@ internal sealed class Epilogue(
             // From here on an operator is present, so L1 no longer exempts a wait that an operator can end.
             world.Exemptions.InvariantServedByOperator = ResourcesTestbed.Converges.Id;
             if (!invariants.IsConvergenceUnsatisfied()) return true;
-            _lastRemedyTime = now;
+            _deadlinesRestartedAt = now;
             invariants.RestartDeadlines();
         }
 
@@ -60,7 +60,7 @@ internal sealed class Epilogue(
             _nextStatusCheck = now + OperatorInterval;
             if (administrator.TryRemedies())
             {
-                _lastRemedyTime = now;
+                _deadlinesRestartedAt = now;
                 invariants.RestartDeadlines();
                 return false;
             }
@@ -68,7 +68,7 @@ internal sealed class Epilogue(
 
         // End when the invariants have their verdicts and the cluster is calm. A cluster that never calms down gets
         // until one interval after the next status check.
-        return invariants.IsComplete(now - _lastRemedyTime.Value)
+        return invariants.IsComplete(now - _deadlinesRestartedAt.Value)
             && (isCalm || now >= _nextStatusCheck + OperatorInterval);
     }
 }

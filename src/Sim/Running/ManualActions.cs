@@ -30,11 +30,11 @@ internal sealed class ManualActions(World world, WorldFacts facts)
         }
 
         // The oracle tracks the promoted role like a resource of its own. Pick the one that the action changes.
-        var state =
+        var changedRole =
             action is ManualAction.Promote or ManualAction.Demote
                 ? truth.Promotion(resource)
                 : truth.Resource(resource);
-        var before = state.PresentOn;
+        var presentBefore = changedRole.PresentOn;
         switch (action)
         {
             case ManualAction.Stop:
@@ -52,12 +52,12 @@ internal sealed class ManualActions(World world, WorldFacts facts)
                 break;
         }
 
-        var startedOn = state.PresentOn - before;
-        var stoppedOn = before - state.PresentOn;
+        var startedOn = changedRole.PresentOn - presentBefore;
+        var stoppedOn = presentBefore - changedRole.PresentOn;
         // Tell the checkers which changes the cluster did not make. StartedExternallyOn applies only to resources that
         // the cluster manages, so it is not set for a move, which is only done to an unmanaged resource.
-        if (action != ManualAction.Move) state.StartedExternallyOn |= startedOn;
-        state.UnnoticedChangeOn |= startedOn | stoppedOn;
+        if (action != ManualAction.Move) changedRole.StartedExternallyOn |= startedOn;
+        changedRole.UnnoticedChangeOn |= startedOn | stoppedOn;
         truth.Resource(resource).IsDisturbed = true;
         truth.OnDataChanged(resource);
         truth.OnFaultChanged();

@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// This class also compares the answers with the files and keys on the machines, and reports each wrong answer, which
 /// breaks the invariant L3.
 /// </summary>
-internal sealed class ProcedureClients(World world, ActionScheduler script)
+internal sealed class ProcedureClients(World world, ActionScheduler scheduler)
 {
     private const int MaxAttempts = 3;
     private const string CancelCommand = "cluster cancel";
@@ -29,7 +29,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
     /// The inputs from which the newest cluster file is built. <c>Keys[0]</c> is the current key. During a rotation the
     /// previous key follows it.
     /// </summary>
-    private FileRecipe NewestRecipe => world.FileRegistry.RecipeOf(world.Files[^1]);
+    private FileRecipe NewestFileRecipe => world.FileRegistry.RecipeOf(world.Files[^1]);
 
     /// <summary>
     /// Starts a client. <paramref name="node"/> is the node to add or remove, or the preferred node to ask for a
@@ -51,18 +51,18 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
         return running.Count > 0;
     }
 
-    public void Cancel(NodeId at)
+    public void Cancel(NodeId receiver)
     {
-        var member = world.Nodes[at.Index];
+        var member = world.Nodes[receiver.Index];
         if (!IsReady(member))
         {
             world.Report(
-                at, CommandTimelineEntries.NoEffect(CancelCommand, "this node is no healthy member with quorum"));
+                receiver, CommandTimelineEntries.NoEffect(CancelCommand, "this node is no healthy member with quorum"));
             return;
         }
 
         world.Truth.DryRuns.OnDisturbed();
-        var call = new SimCall(member, answer => script.After(delay: 0, () => OnCancelled(answer as ChangeDecided)));
+        var call = new SimCall(member, answer => scheduler.After(delay: 0, () => OnCancelled(answer as ChangeDecided)));
         call.Send(new CancelProcedure(Timeout));
     }
 
@@ -91,11 +91,11 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
         var isRotation = client.Kind == ProcedureKind.RotateKey;
         SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node) && (isRotation || node.Id != client.Node))];
         // Additions and removals of the same node are sent one at a time, in order.
-        var isNext = isRotation
+        var isClientsTurn = isRotation
             || _clients.Find(each => each.Node == client.Node && each.Kind != ProcedureKind.RotateKey) == client;
-        if (ready.Length == 0 || !isNext)
+        if (ready.Length == 0 || !isClientsTurn)
         {
-            script.After(RetryDelay, () => Send(client));
+            scheduler.After(RetryDelay, () => Send(client));
             return;
         }
 
@@ -118,7 +118,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
 
         // Defer the callback, because the answer arrives during a step of the node.
         client.Call = new SimCall(
-            member, answer => script.After(delay: 0, () => OnAnswer(client, request, answer as ChangeDecided)));
+            member, answer => scheduler.After(delay: 0, () => OnAnswer(client, request, answer as ChangeDecided)));
         client.Call.Send(request);
     }
 
@@ -133,8 +133,8 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
     {
         var node = NodeContact.FromConfiguration(client.Node, world.Configuration.Nodes[client.Node.Index]);
         if (client.Kind == ProcedureKind.RemoveNode) return ProcedureGoal.ForRemovalOf(node.Name);
-        if (client.Kind == ProcedureKind.AddNode) return new(client.Kind, node, OldKey: NewestRecipe.Keys[0]);
-        return new(client.Kind, OldKey: NewestRecipe.Keys[^1]);
+        if (client.Kind == ProcedureKind.AddNode) return new(client.Kind, node, OldKey: NewestFileRecipe.Keys[0]);
+        return new(client.Kind, OldKey: NewestFileRecipe.Keys[^1]);
     }
 
     private void OnAnswer(Client client, RunProcedure request, ChangeDecided? decided)
@@ -168,7 +168,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
         var isDecided = isDone || outcome == ChangeOutcome.Refused;
         if (!isDecided) client.Attempts++;
         if (isDecided || client.Attempts == MaxAttempts) _clients.Remove(client);
-        else script.After(RetryDelay, () => Send(client));
+        else scheduler.After(RetryDelay, () => Send(client));
     }
 
     /// <summary>
@@ -178,7 +178,7 @@ internal sealed class ProcedureClients(World world, ActionScheduler script)
     {
         var machine = world.Nodes[client.Node.Index];
         if (world.RemovedNodes.Contains(client.Node))
-            machine.ClusterFile.Provision(world.FileRegistry.Add(NewestRecipe.WithNode(client.Node)));
+            machine.ClusterFile.Provision(world.FileRegistry.Add(NewestFileRecipe.WithNode(client.Node)));
         if (machine.HasBooted) machine.StartDaemon();
         client.HasJoined = true;
         Send(client);

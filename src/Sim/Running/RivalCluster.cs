@@ -25,7 +25,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
 
     private readonly World _home;
     private readonly WorldFacts _facts;
-    private readonly ActionScheduler _script;
+    private readonly ActionScheduler _scheduler;
     private readonly SimStage _stage;
     private readonly ComponentStatusWatcher _statusWatcher;
     private readonly SharedArbiterConnection _arbiters;
@@ -37,7 +37,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     private long _wakeUpTime = -1;
 
     // True during RunInWorld, so that a nested call only runs its action.
-    private bool _isEntered;
+    private bool _isInsideRunInWorld;
 
     // Whether the home world's checkers had to watch this site at the last check. See ObserveChanges.
     private bool _wasRelevant;
@@ -62,7 +62,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
             cluster, build, new CodecFormat(Composition.CodecOf(cluster)), new PrefixedChoices(home.Choices), options);
         // The other site has no steps of its own, so none is ever done.
         _facts = new WorldFacts(World, _ => false);
-        _script = new ActionScheduler(World.Simulation);
+        _scheduler = new ActionScheduler(World.Simulation);
         _statusWatcher = new ComponentStatusWatcher(_facts, testbed.Story, World.Report);
         var forwardingLog = new ActionLog
         {
@@ -71,7 +71,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
 
         // The three empty callbacks would grant an exemption, fail the run and stop the run. An exemption at the other
         // site does not apply to the home world, and no verb that can fail or stop a run acts at the other site.
-        _stage = new SimStage(World, _facts, _script, forwardingLog, _ => { }, _ => { }, () => { });
+        _stage = new SimStage(World, _facts, _scheduler, forwardingLog, _ => { }, _ => { }, () => { });
         World.Chronicle.EventAdded += ForwardKeyEvent;
     }
 
@@ -97,17 +97,17 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     /// </summary>
     public void RunInWorld(Action<IScenarioHost> action)
     {
-        if (_isEntered)
+        if (_isInsideRunInWorld)
         {
             action(_stage);
             return;
         }
 
-        _isEntered = true;
+        _isInsideRunInWorld = true;
         World.Simulation.AdvanceTimeTo(_home.Simulation.Now);
         action(_stage);
         if (World.Truth.ChangedAspects != Aspect.None) ObserveChanges();
-        _isEntered = false;
+        _isInsideRunInWorld = false;
         if (World.Simulation.NextTime is not { } next) return;
         var isWakeUpEarlyEnough = _wakeUpTime >= 0 && _wakeUpTime <= next;
         if (isWakeUpEarlyEnough) return;
@@ -133,18 +133,18 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     /// </summary>
     private void ObserveChanges()
     {
-        var isOnlyRaised = World.Truth.ChangedAspects == Aspect.Raised;
+        var hasOnlyRaisedEvents = World.Truth.ChangedAspects == Aspect.Raised;
         World.Truth.ChangedAspects = Aspect.None;
         _statusWatcher.Check();
         World.Truth.ClearNewEvents();
-        _script.RunReadyActions();
+        _scheduler.RunReadyActions();
 
         // The home world's checkers care about this site only while it uses a ticket or has a slow clock. Wake them
         // when that begins or ends, and for each change in between. Skip a change in which a component only raised an
         // event, such as a lease renewal: it would count as activity, and keep the run going until its limit.
         var isRelevant = World.Sites?.IsAnyClockSlow == true
             || World.Configuration.ArbitratedTickets.Any(each => UsesTicket(each.Id));
-        var shouldWakeCheckers = isRelevant != _wasRelevant || (isRelevant && !isOnlyRaised);
+        var shouldWakeCheckers = isRelevant != _wasRelevant || (isRelevant && !hasOnlyRaisedEvents);
         if (shouldWakeCheckers) _home.Truth.ChangedAspects |= Aspect.Resources;
         _wasRelevant = isRelevant;
     }
@@ -186,7 +186,7 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
     }
 
     /// <summary>Repeats a ticket command until it is done or the attempts are used up.</summary>
-    private void RepeatUntilDone(ChangeTicket request, int attempts, Action onDone)
+    private void RepeatUntilDone(ChangeTicket request, int attemptsLeft, Action onDone)
     {
         if (_stage.FindQuorateNode(World.Configuration.MemberNodes.Contains) is { } node)
             _stage.Injector.SendRequest(node, request, OnAnswer);
@@ -194,8 +194,8 @@ internal sealed class RivalCluster : IWorldPart, IOtherCluster
 
         void OnAnswer(ClientAnswer? answer)
         {
-            if (answer is OrderAnswered { Outcome: OperatorOutcome.Done } || attempts == 1) onDone();
-            else _stage.Schedule(RetryPause, () => RepeatUntilDone(request, attempts - 1, onDone));
+            if (answer is OrderAnswered { Outcome: OperatorOutcome.Done } || attemptsLeft == 1) onDone();
+            else _stage.Schedule(RetryPause, () => RepeatUntilDone(request, attemptsLeft - 1, onDone));
         }
     }
 

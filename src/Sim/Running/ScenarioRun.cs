@@ -43,7 +43,7 @@ internal sealed class ScenarioRun
     private readonly World _world;
     private readonly WorldFacts _facts;
     private readonly ClaimJudge _claims;
-    private readonly ActionScheduler _script;
+    private readonly ActionScheduler _scheduler;
     private readonly SimStage _stage;
     private readonly StepDriver _steps;
     private readonly PromiseJudge _invariants;
@@ -59,7 +59,7 @@ internal sealed class ScenarioRun
     private readonly long _earliestEnd;
 
     // Lets the simulated applications run after each event; null if the run has none.
-    private readonly Action? _advancePrograms;
+    private readonly Action? _advanceApplications;
 
     // The numbers of liveness failures for which a Standstill has been recorded.
     private (int Claims, int Invariants) _recordedLivenessFailures;
@@ -104,10 +104,10 @@ internal sealed class ScenarioRun
         _world.CoverageCounter.Coverage.CountFeatures(scenario.FeatureIndexes);
         _workloads = new WorkloadDriver(_world, scenario);
         _claims = new ClaimJudge(scenario) { Histories = _workloads.Histories };
-        _script = new ActionScheduler(_world.Simulation);
+        _scheduler = new ActionScheduler(_world.Simulation);
         foreach (var slice in scenario.Testbed.Slices)
             if (slice.Programs is IProgramSource programs)
-                _advancePrograms += programs.Begin(_world, _script, seed);
+                _advanceApplications += programs.Begin(_world, _scheduler, seed);
         _facts = new WorldFacts(_world, IsStepDone)
         {
             Clients = _workloads.ClientTimes,
@@ -121,7 +121,7 @@ internal sealed class ScenarioRun
         _meters = new MeterPanel(_facts, scenario.Testbed);
         _statusWatcher = new ComponentStatusWatcher(_facts, scenario.Testbed.Story, _world.Report);
         _stage = new SimStage(
-            _world, _facts, _script, _actions, _invariants.Excuse, _invariants.Fail, () => _isStopped = true)
+            _world, _facts, _scheduler, _actions, _invariants.Excuse, _invariants.Fail, () => _isStopped = true)
         {
             HasUnmetDemands = _invariants.IsUnsatisfied,
             HasInvariantFailed = _invariants.HasViolation,
@@ -203,11 +203,11 @@ internal sealed class ScenarioRun
         var isClusterGenerated = _scenario.FeatureIndexes.Count != 0;
         if (!isClusterGenerated || result.Claim.Kind != ClaimKind.History) return true;
         var workload = _scenario.Workloads[result.Claim.Workload];
-        var loss = invariants.FirstOrDefault(each => each.Promise == StateTestbed.StateAgreement)?.Violation;
+        var stateLoss = invariants.FirstOrDefault(each => each.Promise == StateTestbed.StateAgreement)?.Violation;
 
         // First case: the replicated state that held the clients' registers was lost, through more faults than any
         // cluster can survive.
-        if (workload.Kind == WorkloadKind.StateRegister && loss is { IsBeyondBudget: true } && loss.At <= result.At)
+        if (workload.Kind == WorkloadKind.StateRegister && stateLoss is { IsBeyondBudget: true } && stateLoss.At <= result.At)
             return false;
 
         // Second case: no operation succeeded. A generated cluster may rightly never serve its clients, who then have
@@ -237,7 +237,7 @@ internal sealed class ScenarioRun
     /// <summary>Executes the next event. Returns false when the run is over.</summary>
     public bool TryStep()
     {
-        if (IsOver()) return false;
+        if (CheckForEnd()) return false;
         Advance();
         return true;
     }
@@ -245,7 +245,7 @@ internal sealed class ScenarioRun
     private void Advance()
     {
         _world.Simulation.Step(_limit.Ticks);
-        _advancePrograms?.Invoke();
+        _advanceApplications?.Invoke();
         _recorder?.Changes?.RecordLastEvent();
         if (_world.Truth.ChangedAspects != Aspect.None) ObserveChanges();
     }
@@ -271,7 +271,7 @@ internal sealed class ScenarioRun
         else if (_scenarioResults is null) _meters.Look();
         _options.Listener?.Invoke(_world, changed);
         _world.Truth.ClearNewEvents();
-        _script.RunReadyActions();
+        _scheduler.RunReadyActions();
         _world.Transitions.Clear();
         ScheduleDeadlineObservation();
     }
@@ -298,13 +298,13 @@ internal sealed class ScenarioRun
         if (_claims.NextDeadline is not { } deadline || deadline.Ticks == _nextDeadline) return;
         _nextDeadline = deadline.Ticks;
         var wait = Math.Max(0, _nextDeadline - _world.Simulation.Now);
-        _script.After(wait, () => _world.Truth.ChangedAspects |= Aspect.Scenario);
+        _scheduler.After(wait, () => _world.Truth.ChangedAspects |= Aspect.Scenario);
     }
 
     /// <summary>
     /// Decides whether the run ends now. It also records standstills, and begins the epilogue when that is due.
     /// </summary>
-    private bool IsOver()
+    private bool CheckForEnd()
     {
         var now = _world.Simulation.Now;
         // The claims' failures change only when a change is observed, so they are counted only then.
@@ -344,7 +344,7 @@ internal sealed class ScenarioRun
         _invariants.Poll();
         // Advance returns true when the epilogue has ended.
         if (_epilogue is not null) return _epilogue.Advance(new TimeSpan(now), now - _lastActivityAt >= QuietPeriod);
-        var hasApplications = _advancePrograms is not null;
+        var hasApplications = _advanceApplications is not null;
         if (hasApplications && !(AreStepsOver && AreInvariantsComplete(now))) _lastIncompleteAt = now;
         if (!AreStepsOver || !IsSettled(now)) return false;
         var hasEpilogueBegun = TryBeginEpilogue(now);
@@ -403,7 +403,7 @@ internal sealed class ScenarioRun
 
     private bool HasBeenQuiet(long now) =>
         now - _lastActivityAt >= QuietPeriod
-            || (_advancePrograms is not null && now - _lastIncompleteAt >= MaxTimeAfterWork);
+            || (_advanceApplications is not null && now - _lastIncompleteAt >= MaxTimeAfterWork);
 
     private bool IsSettled(long now)
     {
@@ -432,11 +432,11 @@ internal sealed class ScenarioRun
 
     private World CreateWorld(Scenario scenario, ulong seed, RunOptions options)
     {
-        var (before, after) = Upgrade.GetProtocolLevels(scenario);
+        var (levelBeforeUpgrade, levelAfterUpgrade) = Upgrade.GetProtocolLevels(scenario);
         var worldOptions = new WorldOptions
         {
-            InitialLevels = LevelRange.Ours with { Newest = before },
-            UpgradedLevels = LevelRange.Ours with { Newest = after },
+            InitialLevels = LevelRange.Ours with { Newest = levelBeforeUpgrade },
+            UpgradedLevels = LevelRange.Ours with { Newest = levelAfterUpgrade },
             Network = scenario.Network,
             Devices = scenario.Devices,
             Clocks = scenario.Clocks,

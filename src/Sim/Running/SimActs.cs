@@ -8,11 +8,11 @@ namespace Ocf.Sim;
 /// <summary>
 /// Carries out the physical actions of scenario verbs in the simulated world, which supports all of them.
 /// </summary>
-internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler script) : IFaultInjector
+internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scheduler) : IFaultInjector
 {
-    private readonly SimOperator _operator = new(world, facts, script);
+    private readonly SimOperator _operator = new(world, facts, scheduler);
     private readonly AppliedFiles _appliedFiles = AppliedFiles.Attach(world, facts.OperatorIntent);
-    private readonly ProcedureClients _procedures = new(world, script);
+    private readonly ProcedureClients _procedures = new(world, scheduler);
 
     public NetworkLinks Cables => world.Network.Cables;
 
@@ -23,9 +23,9 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
         field ??= new EditedCluster(
             world.EditedConfigurations[0], ConfigClient.Apply, () => ConfigClient.Kill() | _procedures.Kill());
 
-    public IRecoveryCommands Recovery => field ??= new SimRecovery(world, _appliedFiles, script);
+    public IRecoveryCommands Recovery => field ??= new SimRecovery(world, _appliedFiles, scheduler);
 
-    private ConfigApplyClient ConfigClient => field ??= new ConfigApplyClient(world, _appliedFiles, script);
+    private ConfigApplyClient ConfigClient => field ??= new ConfigApplyClient(world, _appliedFiles, scheduler);
 
     public void Kill(NodeId node, string reason) => GetMachine(node).StopDaemon(reason);
 
@@ -102,8 +102,8 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
 
     public Action BreakSwitch(int device, DeviceFault fault)
     {
-        world.FenceDevices[device].Add(fault);
-        return () => world.FenceDevices[device].Remove(fault);
+        world.FenceDevices[device].AddFault(fault);
+        return () => world.FenceDevices[device].RemoveFault(fault);
     }
 
     public Action BreakWitness(WitnessFault fault) => world.Witnesses.InjectFault(fault);
@@ -122,14 +122,14 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
 
     public void SetDatabaseGoal(int resource, DatabaseGoal? goal)
     {
-        if (world.Truth.Replication(resource) is { } copies)
-            new DatabaseOperator(world, script, Editor, resource, copies).GiveCommand(goal);
+        if (world.Truth.Replication(resource) is { } replication)
+            new DatabaseOperator(world, scheduler, Editor, resource, replication).GiveCommand(goal);
     }
 
     public void RunManualAction(NodeId node, int resource, ManualAction action) =>
         new ManualActions(world, facts).Perform(node, resource, action);
 
-    public void CancelProcedure(NodeId at) => _procedures.Cancel(at);
+    public void CancelProcedure(NodeId node) => _procedures.Cancel(node);
 
     public void RunProcedure(ProcedureKind procedure, NodeId node) => _procedures.Run(procedure, node);
 
@@ -151,7 +151,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
 
         // An enable or a disable is not sent for a group that the cluster file has removed, because an enable would
         // start something that no node can stop any more. An exemption permits this omission.
-        var isGroupRemoved = _appliedFiles.RemovedGroup == subject;
+        var isGroupRemoved = _appliedFiles.CurrentlyRemovedGroup == subject;
         if (CommandInDoubtExemption.ExcusesOmission(world.Facts, action, isGroupRemoved))
         {
             var command =
@@ -160,7 +160,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
             return;
         }
 
-        _operator.Give(action, node, subject, lifetime);
+        _operator.GiveCommand(action, node, subject, lifetime);
     }
 
     public void SendCommand(NodeId node, Message command) =>
@@ -186,7 +186,7 @@ internal sealed class SimActs(World world, WorldFacts facts, ActionScheduler scr
         // Send the request through the tracker of node attributes, which checks the answer if the request writes one.
         // Defer the callback, because the answer arrives during a step of the node, which a verb must not disturb.
         world.Truth.Prohibitions.Attributes.SendRequest(
-            GetMachine(node), request, answer => script.After(delay: 0, () => onAnswer(answer)));
+            GetMachine(node), request, answer => scheduler.After(delay: 0, () => onAnswer(answer)));
     }
 
     public Action ActAtOtherSites(OtherSiteAction act) => world.Sites?.Perform(act) ?? (() => { });

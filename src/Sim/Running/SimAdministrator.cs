@@ -27,7 +27,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     private readonly Dictionary<Advice, int> _attempts = [];
 
     // The nodes whose disks this operator has already replaced.
-    private NodeSet _droppedStores;
+    private NodeSet _nodesWithReplacedDisk;
     private int _rounds;
 
     public bool HasGivenUp => _rounds >= MaxRounds;
@@ -50,7 +50,7 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     public bool TryRemedies()
     {
         if (StatusNode is not { Stack: { } stack } statusNode) return false;
-        if (TryDropStores(statusNode)) return true;
+        if (TryReplaceDivergedDisks(statusNode)) return true;
         var waits = StatusBuilder.ReadWaits(new HostFacts(stack, statusNode.Date, MachineFacts.Simulated));
         var chosen = waits.Select(ChooseRemedy).OfType<Advice>().Distinct().ToList();
         if (chosen is []) return false;
@@ -74,16 +74,16 @@ internal sealed class SimAdministrator(World world, IScenarioHost stage, Action<
     /// as a finding and not as a wait, yet no wait ends while the node is excluded. The operator keeps the history of
     /// the node whose status was read (see the scenario an-operator-ends-the-dispute-of-two-recoveries).
     /// </summary>
-    private bool TryDropStores(SimNode statusNode)
+    private bool TryReplaceDivergedDisks(SimNode statusNode)
     {
-        var stores = DivergenceAdviceReader.FindStoresToDrop(world, statusNode) - _droppedStores;
-        if (stores.IsEmpty) return false;
-        _droppedStores |= stores;
+        var divergedNodes = DivergenceAdviceReader.FindStoresToDrop(world, statusNode) - _nodesWithReplacedDisk;
+        if (divergedNodes.IsEmpty) return false;
+        _nodesWithReplacedDisk |= divergedNodes;
         _rounds++;
-        var names = Cluster.NamesOf(stores);
+        var names = Cluster.NamesOf(divergedNodes);
         stage.Report("remedy", statusNode.Id, $"advises an empty data directory for {names}, and an operator follows");
         world.Truth.OnFaultChanged();
-        RunVerb(new DiskFault(NodeSelector.Of(stores), DiskFaultKind.Replaced, SpanDistribution.Zero));
+        RunVerb(new DiskFault(NodeSelector.Of(divergedNodes), DiskFaultKind.Replaced, SpanDistribution.Zero));
         return true;
     }
 

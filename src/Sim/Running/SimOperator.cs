@@ -15,7 +15,7 @@ namespace Ocf.Sim;
 /// all such older attempts have ended.
 /// <para>The test oracle (<c>facts.OperatorIntent</c>) is told what the operators want, for the checkers.</para>
 /// </remarks>
-internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler script)
+internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler scheduler)
 {
     private static readonly long RetryDelay = TimeSpan.FromSeconds(1).Ticks;
 
@@ -25,7 +25,7 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
     /// Gives a new command. <paramref name="subject"/> is the index of its group or resource, if it has one. A zero
     /// <paramref name="lifetime"/> means that its effect does not expire.
     /// </summary>
-    public void Give(OperatorAction action, NodeId node, int subject = 0, TimeSpan lifetime = default)
+    public void GiveCommand(OperatorAction action, NodeId node, int subject = 0, TimeSpan lifetime = default)
     {
         var subjectKey = OperatorIntent.GetSettingKey(action, node, subject);
         if (!_commandsBySubject.TryGetValue(subjectKey, out var subjectCommands))
@@ -41,24 +41,24 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         if (changesLastingSetting) facts.LostCommands.OnCommandSent(subjectKey);
 
         // The expiry is a date in seconds on the node's clock. Zero means that the command does not expire.
-        var seconds = (long)Math.Ceiling(lifetime.TotalSeconds);
-        var until = seconds == 0 ? 0 : world.Nodes[node.Index].Date + seconds;
-        var persistent = new Order(new(action, node, subject) { Until = until, Lifetime = seconds }, subjectCommands);
-        foreach (var earlier in subjectCommands.InForce.FindAll(each => Supersedes(persistent.Command, each.Command)))
+        var lifetimeSeconds = (long)Math.Ceiling(lifetime.TotalSeconds);
+        var expiryDate = lifetimeSeconds == 0 ? 0 : world.Nodes[node.Index].Date + lifetimeSeconds;
+        var tracked = new Order(new(action, node, subject) { Until = expiryDate, Lifetime = lifetimeSeconds }, subjectCommands);
+        foreach (var earlier in subjectCommands.InForce.FindAll(each => Supersedes(tracked.Command, each.Command)))
         {
             subjectCommands.InForce.Remove(earlier);
             if (earlier.LastAttempt is null)
                 world.Report(node: null, CommandTimelineEntries.Superseded(Describe(earlier)));
         }
 
-        subjectCommands.InForce.Add(persistent);
+        subjectCommands.InForce.Add(tracked);
         // The oracle treats an enable or a manage as pending for as long as the callback returns true.
         if (action is OperatorAction.Enable or OperatorAction.Manage)
             facts.OperatorIntent.RecordEnable(
-                subject, () => persistent.IsInForce && persistent.LastAttempt?.Outcome != OperatorOutcome.Done);
-        if (FindReceiver(persistent) is null)
-            world.Report(node: null, CommandTimelineEntries.WaitingForQuorum(Describe(persistent)));
-        SendAttempt(persistent);
+                subject, () => tracked.IsInForce && tracked.LastAttempt?.Outcome != OperatorOutcome.Done);
+        if (FindReceiver(tracked) is null)
+            world.Report(node: null, CommandTimelineEntries.WaitingForQuorum(Describe(tracked)));
+        SendAttempt(tracked);
     }
 
     /// <summary>
@@ -75,13 +75,13 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
     /// <summary>
     /// Waits for a node that can receive the command, sends it there, and then waits for the outcome.
     /// </summary>
-    private void SendAttempt(Order persistent) => script.When(
-        () => !persistent.IsInForce || FindReceiver(persistent) is not null,
+    private void SendAttempt(Order tracked) => scheduler.When(
+        () => !tracked.IsInForce || FindReceiver(tracked) is not null,
         () =>
         {
-            var command = persistent.Command;
-            var subjectCommands = persistent.SubjectCommands;
-            if (!persistent.IsInForce || FindReceiver(persistent) is not { } receiver) return;
+            var command = tracked.Command;
+            var subjectCommands = tracked.SubjectCommands;
+            if (!tracked.IsInForce || FindReceiver(tracked) is not { } receiver) return;
             // Since the first attempt the resource may have been removed and added again, which enables it. The oracle
             // must then learn of the disable again.
             if (command.Action == OperatorAction.Disable && facts.OperatorIntent.ShouldRun(command.Resource))
@@ -90,10 +90,10 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
             var olderAttempts = subjectCommands.Attempts.FindAll(each => !each.IsFinished && each.Receiver != receiver);
             // The flag IsMove asks the cluster to refuse a move unless the group then runs as intended. Only the first
             // attempt asks for that check. A retry is forced.
-            var isMove = command.Action == OperatorAction.Move && persistent.LastAttempt is null;
-            var attempt = world.Operators.SendCommand(receiver, command with { IsMove = isMove });
-            attempt.IsRetry = persistent.LastAttempt is not null;
-            persistent.LastAttempt = attempt;
+            var isCheckedMove = command.Action == OperatorAction.Move && tracked.LastAttempt is null;
+            var attempt = world.Operators.SendCommand(receiver, command with { IsMove = isCheckedMove });
+            attempt.IsRetry = tracked.LastAttempt is not null;
+            tracked.LastAttempt = attempt;
             subjectCommands.Attempts.Add(attempt);
             // A switchover is never repeated: it applies only to this moment, and leaves no lasting setting to restore.
             if (OperatorActionKind.Of(command.Action).IsSwitchover) return;
@@ -104,29 +104,29 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
                 attempt.IsAwaited = true;
                 each.IsAwaited = true;
             }
-            script.When(
-                () => !persistent.IsInForce || attempt.IsFinished || !receiver.IsHealthy,
-                () => OnAttemptEnded(persistent, attempt, olderAttempts));
+            scheduler.When(
+                () => !tracked.IsInForce || attempt.IsFinished || !receiver.IsHealthy,
+                () => OnAttemptEnded(tracked, attempt, olderAttempts));
         });
 
     /// <summary>
     /// Handles the end of an attempt. The command is repeated if the attempt has failed. It is also repeated after a
     /// success, once the <paramref name="olderAttempts"/> at other nodes have ended.
     /// </summary>
-    private void OnAttemptEnded(Order persistent, SentCommand attempt, List<SentCommand> olderAttempts)
+    private void OnAttemptEnded(Order tracked, SentCommand attempt, List<SentCommand> olderAttempts)
     {
-        if (!persistent.IsInForce || !ReferenceEquals(persistent.LastAttempt, attempt)) return;
-        var command = persistent.Command;
+        if (!tracked.IsInForce || !ReferenceEquals(tracked.LastAttempt, attempt)) return;
+        var command = tracked.Command;
         if (attempt.Outcome != OperatorOutcome.Done)
         {
-            script.After(RetryDelay, () => Repeat(persistent));
+            scheduler.After(RetryDelay, () => Repeat(tracked));
         }
         else if (olderAttempts.Count > 0)
         {
             // A command that is still pending on another node may take effect later and undo this one.
-            script.When(() => olderAttempts.All(each => each.IsFinished), () => Repeat(persistent));
+            scheduler.When(() => olderAttempts.All(each => each.IsFinished), () => Repeat(tracked));
         }
-        else if (persistent.SubjectCommands.InForce[^1] == persistent)
+        else if (tracked.SubjectCommands.InForce[^1] == tracked)
         {
             // This is the newest command about its subject, and no older attempt can undo it any more.
             facts.OperatorIntent.RecordCommand(
@@ -138,27 +138,27 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
     /// Gives a command again. Repeating an <c>unmove</c> also ends the moves and bans that were given after it, so
     /// those commands are repeated too.
     /// </summary>
-    private void Repeat(Order persistent)
+    private void Repeat(Order tracked)
     {
-        var count = persistent.Command.Action == OperatorAction.Unmove ? int.MaxValue : 1;
-        var commandAndLaterOnes = persistent.SubjectCommands.InForce.SkipWhile(each => each != persistent);
+        var count = tracked.Command.Action == OperatorAction.Unmove ? int.MaxValue : 1;
+        var commandAndLaterOnes = tracked.SubjectCommands.InForce.SkipWhile(each => each != tracked);
         foreach (var each in commandAndLaterOnes.Take(count).ToArray()) SendAttempt(each);
     }
 
-    private string Describe(Order persistent) =>
-        CommandTimelineEntries.FormatCommand(persistent.Command, world.Configuration);
+    private string Describe(Order tracked) =>
+        CommandTimelineEntries.FormatCommand(tracked.Command, world.Configuration);
 
     /// <summary>
     /// Chooses the node that receives a command; null if there is none. The first choice is the node that the command
     /// is about, if it is healthy and, for a retry, has quorum. The second is any healthy node with quorum. The last is
     /// the healthy node that the command is about, even without quorum.
     /// </summary>
-    private SimNode? FindReceiver(Order persistent)
+    private SimNode? FindReceiver(Order tracked)
     {
-        var isAboutNode = OperatorActionKind.Of(persistent.Command.Action).Subject == OperatorSubject.Node;
+        var isAboutNode = OperatorActionKind.Of(tracked.Command.Action).Subject == OperatorSubject.Node;
         var subjectNode =
-            isAboutNode && world.Nodes[persistent.Command.Node.Index] is { IsHealthy: true } node ? node : null;
-        if (subjectNode is not null && (persistent.LastAttempt is null || facts.Quorate(subjectNode.Id)))
+            isAboutNode && world.Nodes[tracked.Command.Node.Index] is { IsHealthy: true } node ? node : null;
+        if (subjectNode is not null && (tracked.LastAttempt is null || facts.Quorate(subjectNode.Id)))
             return subjectNode;
         foreach (var other in world.Nodes)
             if (other.IsHealthy && facts.Quorate(other.Id))

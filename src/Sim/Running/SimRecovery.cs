@@ -10,7 +10,7 @@ namespace Ocf.Sim;
 /// <remarks>
 /// The callback of each operation receives null on success, and otherwise the reason for the failure.
 /// </remarks>
-internal sealed class SimRecovery(World world, AppliedFiles applied, ActionScheduler script) : IRecoveryCommands
+internal sealed class SimRecovery(World world, AppliedFiles applied, ActionScheduler scheduler) : IRecoveryCommands
 {
     private const string NoAnswer = "the node ended before it answered";
 
@@ -40,10 +40,10 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
             foreach (var each in lost) world.Truth.Fencing.RecordOperatorConfirmation(each);
             world.Exemptions.Quorums.OnRecovered(lost);
             world.Truth.ChangedAspects |= Aspect.Fencing;
-            var running = world.Nodes[node.Index].Program.File;
+            var runningFile = world.Nodes[node.Index].Program.File;
             var file = world.FileRegistry.Add(
-                QuorumRecovery.WithoutVotes(running, plan.Voteless), world.FileRegistry.RecipeOf(running),
-                next => applied.AddRecovered(next, running.Agreed.Number));
+                QuorumRecovery.WithoutVotes(runningFile, plan.Voteless), world.FileRegistry.RecipeOf(runningFile),
+                next => applied.AddRecovered(next, runningFile.Agreed.Number));
 
             // If a node that is now lost ran an earlier recovery, the new epoch must exceed the epoch of that recovery.
             // Normally it does, because the survivors compute the epoch from the date. If they have no date, the real
@@ -112,5 +112,5 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
     /// </summary>
     private void SendRequest<T>(NodeId node, ClientRequest request, Action<T?> onDone)
         where T : ClientAnswer =>
-        new SimCall(world.Nodes[node.Index], answer => script.After(delay: 0, () => onDone(answer as T))).Send(request);
+        new SimCall(world.Nodes[node.Index], answer => scheduler.After(delay: 0, () => onDone(answer as T))).Send(request);
 }

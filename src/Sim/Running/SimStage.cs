@@ -44,25 +44,25 @@ internal sealed class SimStage(
     public Action OnVerbStarting(Verb verb, Step step, Action onDone) =>
         world.Simulation.Recorder is { } recorder ? recorder.RecordAction(verb, step, onDone) : onDone;
 
-    public void RecordDecision(ResolvedVerb decision)
+    public void RecordDecision(ResolvedVerb resolvedVerb)
     {
-        if (!decision.AffectsNoNode) world.CoverageCounter.Coverage.CountFault(decision.Verb);
-        foreach (var action in decision.Actions) actions.Add(new Deed(Now, action, decision.For, decision.Step));
-        if (!decision.AffectsNoNode)
+        if (!resolvedVerb.AffectsNoNode) world.CoverageCounter.Coverage.CountFault(resolvedVerb.Verb);
+        foreach (var action in resolvedVerb.Actions) actions.Add(new Deed(Now, action, resolvedVerb.For, resolvedVerb.Step));
+        if (!resolvedVerb.AffectsNoNode)
         {
             world.Truth.OnFaultChanged();
-            foreach (var action in decision.Actions)
+            foreach (var action in resolvedVerb.Actions)
                 world.InjectedFaults.Add(new InjectedFault(Now.Ticks, action.Domain));
         }
 
-        if (decision is { AffectsNoNode: false, Verb.Kind.Role: VerbRole.Fault })
+        if (resolvedVerb is { AffectsNoNode: false, Verb.Kind.Role: VerbRole.Fault })
             world.Options.Reordering?.Window?.OnFault(Now.Ticks);
-        grantExemption(decision.Verb);
+        grantExemption(resolvedVerb.Verb);
     }
 
-    public void RunOnOtherCluster(Action<IScenarioHost> act) =>
+    public void RunOnOtherCluster(Action<IScenarioHost> action) =>
         (world.Sites?.OtherCluster ?? throw new InvariantViolation("the scenario has no other cluster"))
-            .RunInWorld(act);
+            .RunInWorld(action);
 
     public void Fail(string reason) => fail(reason);
 

@@ -49,8 +49,8 @@ internal sealed class CandidateTester(
     public bool IsBudgetExhausted => RunCount >= budget.Runs || budget.IsTimeUp();
 
     /// <summary>Returns true if the file reproduces the failure, and then makes it the starting point.</summary>
-    public bool TryStartFrom(YamlMapping file, ulong seed, ulong otherSeeds = 0) =>
-        AcceptIfReproduces(file, seed, otherSeeds, options);
+    public bool TryStartFrom(YamlMapping file, ulong seed, ulong otherSeedCount = 0) =>
+        AcceptIfReproduces(file, seed, otherSeedCount, options);
 
     /// <summary>Returns true if the file reproduces the failure, and then keeps it as the smallest so far.</summary>
     public bool TryCandidate(YamlMapping file, bool otherSeedsToo = false)
@@ -66,15 +66,15 @@ internal sealed class CandidateTester(
     private bool AddsUnrepairedFault(YamlMapping file) =>
         failure.Kind == FailureKind.Liveness && UnrepairedFaults.HasMoreThan(file, SmallestFile, _verbs);
 
-    private bool AcceptIfReproduces(YamlMapping file, ulong seed, ulong otherSeeds, RunOptions runOptions)
+    private bool AcceptIfReproduces(YamlMapping file, ulong seed, ulong otherSeedCount, RunOptions runOptions)
     {
         if (ScenarioReader.Read(YamlWriter.Write(file), "candidate", testbed).Value is not { } scenario) return false;
         if (scenario.Cluster.AllNodes.Count < MinNodes) return false;
         if (AcceptIfReproduces(file, scenario, seed, runOptions)) return true;
 
         // Try the seeds from 1 to otherSeeds.
-        for (ulong other = 1; other <= otherSeeds && !IsBudgetExhausted; other++)
-            if (other != seed && AcceptIfReproduces(file, scenario, other, runOptions))
+        for (ulong otherSeed = 1; otherSeed <= otherSeedCount && !IsBudgetExhausted; otherSeed++)
+            if (otherSeed != seed && AcceptIfReproduces(file, scenario, otherSeed, runOptions))
                 return true;
         return false;
     }

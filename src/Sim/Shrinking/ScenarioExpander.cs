@@ -51,7 +51,7 @@ internal static class ScenarioExpander
     /// after the event that made the condition true. With a fixed time and no delay, it would run before that event.
     /// Likewise a swarm ended only after its last faults were undone.
     /// </param>
-    public static Scenario? Expand(Scenario focused, RunResult run, Failure failure, TimeSpan extraDelay = default)
+    public static Scenario? Expand(Scenario narrowed, RunResult run, Failure failure, TimeSpan extraDelay = default)
     {
         if (run.DeedsAreCut) return null;
         var steps = new List<Step>();
@@ -68,27 +68,27 @@ internal static class ScenarioExpander
             var duration = action.For is { } span ? SpanDistribution.Fixed(span) : null;
             var step = new Step(steps.Count, id, trigger, Repeat: null, duration, action.Verb, action.Step.Line);
             if (failure.Promise == ResourcesTestbed.Converges && action.Step.Verb is Chaos)
-                step = MakeStepFinish(step, focused.Limit);
-            if (action.Verb is not Wait && !IsValidInFile(step, focused)) continue;
+                step = MakeStepFinish(step, narrowed.Limit);
+            if (action.Verb is not Wait && !IsValidInFile(step, narrowed)) continue;
             if (id != "") stepIndexById.Add(id, steps.Count);
             steps.Add(step);
         }
 
         // The nodes begin with the earlier release only if the file has an upgrade step. So if the run failed before
         // its upgrade, add one at the time of the failure.
-        if (Upgrade.IsIn(focused) && !steps.Any(step => step.Verb is Upgrade))
+        if (Upgrade.IsIn(narrowed) && !steps.Any(step => step.Verb is Upgrade))
             steps.Add(new Step(
                 steps.Count, Id: "", CreateTrigger(failure.At), Repeat: null, For: null, new Upgrade(NodeSelector.All),
                 Line: 0));
 
-        var expect = focused.Expect;
+        var expect = narrowed.Expect;
         if (failure.Claim is { } claim)
         {
-            if (RemapStepIndexes(claim, focused, stepIndexById) is not { } remapped) return null;
+            if (RemapStepIndexes(claim, narrowed, stepIndexById) is not { } remapped) return null;
             expect = expect with { Claims = [remapped] };
         }
 
-        return focused with { Steps = steps, Expect = expect };
+        return narrowed with { Steps = steps, Expect = expect };
     }
 
     /// <summary>

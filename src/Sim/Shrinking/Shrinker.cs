@@ -80,9 +80,9 @@ public static class Shrinker
     private static (ulong Seed, RunResult Run)? FindFailureInDefaultOrder(
         Scenario scenario, ulong seed, RunOptions options, Failure failure, ShrinkBudget budget)
     {
-        for (ulong other = 0; other <= MaxDefaultOrderSeeds && !budget.IsTimeUp(); other++)
+        for (ulong attempt = 0; attempt <= MaxDefaultOrderSeeds && !budget.IsTimeUp(); attempt++)
         {
-            var candidateSeed = other == 0 ? seed : other;
+            var candidateSeed = attempt == 0 ? seed : attempt;
             var run = ScenarioRunner.Run(scenario, candidateSeed, options);
             if (failure.IsIn(run)) return (candidateSeed, run);
         }
@@ -104,9 +104,9 @@ public static class Shrinker
         foreach (var extraDelay in (ReadOnlySpan<TimeSpan>)[TimeSpan.Zero, TimeSpan.FromTicks(1)])
         {
             var expanded = ScenarioExpander.Expand(narrowed, failedRun, tester.Failure, extraDelay);
-            var isLast = extraDelay > TimeSpan.Zero;
+            var isDelayed = extraDelay > TimeSpan.Zero;
             if (expanded is null) break;
-            if (tester.TryStartFrom(ScenarioWriter.BuildTree(expanded), seed, isLast ? MaxOtherSeeds : 0)) return;
+            if (tester.TryStartFrom(ScenarioWriter.BuildTree(expanded), seed, isDelayed ? MaxOtherSeeds : 0)) return;
         }
 
         if (tester.TryStartFrom(ScenarioWriter.BuildTree(narrowed), seed)) return;

@@ -19,7 +19,7 @@ internal static class UnrepairedFaults
     private static int CountUnrepaired(YamlMapping file, VerbList verbs)
     {
         var steps = (file.Find("steps") as YamlSequence)?.Items ?? [];
-        YamlNode[] otherClusterSteps = [.. steps.OfType<YamlMapping>().Select(AtOtherCluster).OfType<YamlMapping>()];
+        YamlNode[] otherClusterSteps = [.. steps.OfType<YamlMapping>().Select(UnwrapOtherSiteStep).OfType<YamlMapping>()];
         return CountUnrepaired(steps, verbs) + CountUnrepaired(otherClusterSteps, verbs);
     }
 
@@ -28,7 +28,7 @@ internal static class UnrepairedFaults
     /// inner verb's keys are copied into the step, so that it can be counted like any other. Returns null for other
     /// steps.
     /// </summary>
-    private static YamlMapping? AtOtherCluster(YamlMapping step) =>
+    private static YamlMapping? UnwrapOtherSiteStep(YamlMapping step) =>
         step.Find("other-site") is YamlMapping verb ? step with { Entries = [.. step.Entries, .. verb.Entries] } : null;
 
     private static int CountUnrepaired(IReadOnlyList<YamlNode> steps, VerbList verbs)
@@ -38,8 +38,8 @@ internal static class UnrepairedFaults
             foreach (var verb in verbs.Kinds)
             {
                 // Only a fault that keeps the cluster from forming has Cures, the verbs that repair it.
-                if (verb.Cures is not { } remedies || !IsEndlessFault(steps[i], verb.Name)) continue;
-                var isRepairedLater = steps.Skip(i + 1).Any(later => HasAnyKey(later, remedies));
+                if (verb.Cures is not { } repairVerbs || !IsEndlessFault(steps[i], verb.Name)) continue;
+                var isRepairedLater = steps.Skip(i + 1).Any(later => HasAnyKey(later, repairVerbs));
                 if (!isRepairedLater) count++;
             }
 

@@ -7,11 +7,11 @@ namespace Ocf.Sim;
 /// next. Events due at the same tick happen in the order in which they were scheduled, unless reordering makes that
 /// order a choice.
 /// </summary>
-/// <param name="order">
+/// <param name="reorderBuffer">
 /// Null unless inputs are reordered. With reordering, the nodes' inputs that are due at the same time form a slot. They
 /// are moved from the queue to this buffer, which chooses the order in which they are delivered.
 /// </param>
-internal sealed class Simulation(SlotInputBuffer? order = null)
+internal sealed class Simulation(SlotInputBuffer? reorderBuffer = null)
 {
     private readonly EventQueue _queue = new();
 
@@ -27,7 +27,7 @@ internal sealed class Simulation(SlotInputBuffer? order = null)
         get
         {
             // Inputs in the reorder buffer are due now.
-            if (order is { Count: > 0 }) return Now;
+            if (reorderBuffer is { Count: > 0 }) return Now;
             return _queue.Count > 0 ? _queue.NextTime : null;
         }
     }
@@ -53,9 +53,9 @@ internal sealed class Simulation(SlotInputBuffer? order = null)
     /// </summary>
     public bool Step(long limit)
     {
-        if (order is { } slotOrder && GatherSlot(slotOrder, limit))
+        if (reorderBuffer is { } buffer && TryFillReorderBuffer(buffer, limit))
         {
-            Dispatch(slotOrder.DequeueChosen(Now, out var slotCause), slotCause);
+            Dispatch(buffer.DequeueChosen(Now, out var slotCause), slotCause);
             return true;
         }
 
@@ -85,12 +85,12 @@ internal sealed class Simulation(SlotInputBuffer? order = null)
     public List<(long Time, ScheduledEvent Occurrence)> Remove(Predicate<ScheduledEvent> matches)
     {
         var removed = _queue.Remove(matches);
-        if (order is not null) removed.AddRange(order.Remove(matches).Select(occurrence => (Now, occurrence)));
+        if (reorderBuffer is not null) removed.AddRange(reorderBuffer.Remove(matches).Select(occurrence => (Now, occurrence)));
         return removed;
     }
 
     private void Push(long time, in ScheduledEvent occurrence) =>
-        _queue.Push(order is null ? time : order.GetDeliveryTime(time, occurrence), occurrence, EventCount);
+        _queue.Push(reorderBuffer is null ? time : reorderBuffer.GetDeliveryTime(time, occurrence), occurrence, EventCount);
 
     private void Dispatch(in ScheduledEvent occurrence, long cause)
     {
@@ -103,16 +103,16 @@ internal sealed class Simulation(SlotInputBuffer? order = null)
     /// Moves the earliest node inputs from the queue to the buffer, and returns whether one of them is to be delivered
     /// next. Returns false if it meets an event that is not a node's input, because such events are never reordered.
     /// </summary>
-    private bool GatherSlot(SlotInputBuffer slot, long limit)
+    private bool TryFillReorderBuffer(SlotInputBuffer buffer, long limit)
     {
         while (_queue.Count > 0 && _queue.NextTime <= limit)
         {
-            if (slot.Count > 0 && _queue.NextTime != Now) break;
+            if (buffer.Count > 0 && _queue.NextTime != Now) break;
             if (!_queue.Next.Part.IsNode) return false;
-            slot.Add(_queue.Pop(out var time, out var cause), cause);
+            buffer.Add(_queue.Pop(out var time, out var cause), cause);
             Now = time;
         }
 
-        return slot.Count > 0;
+        return buffer.Count > 0;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
     private readonly List<long> _causes = [];
 
     // The waiting inputs that may be delivered next.
-    private readonly List<DueInput> _enabled = [];
+    private readonly List<DueInput> _candidates = [];
     private long _lastId;
 
     // Whether an event for a shared part of the world, which no single node owns, was scheduled since the last choice.
@@ -45,11 +45,11 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
 
     public ScheduledEvent DequeueChosen(long now, out long cause)
     {
-        FindEnabled();
-        var chosen = order.Next(_enabled, now, _touchedSharedState);
-        Invariant.That(chosen >= 0 && chosen < _enabled.Count);
+        CollectCandidates();
+        var chosen = order.Next(_candidates, now, _touchedSharedState);
+        Invariant.That(chosen >= 0 && chosen < _candidates.Count);
         var index = 0;
-        while (_inputs[index].Id != _enabled[chosen].Id) index++;
+        while (_inputs[index].Id != _candidates[chosen].Id) index++;
         _touchedSharedState = false;
         var occurrence = _events[index];
         cause = _causes[index];
@@ -81,16 +81,16 @@ internal sealed class SlotInputBuffer(long slotTicks, IDeliveryOrder order)
     // Packets may overtake each other, so all of them are candidates. Timers, writes and replies may not, so only the
     // first in each lane is. The list is sorted by lane, so that it does not depend on the order of sending. Otherwise
     // two runs that differ only in the order of independent inputs would continue differently.
-    private void FindEnabled()
+    private void CollectCandidates()
     {
-        _enabled.Clear();
+        _candidates.Clear();
         for (var i = 0; i < _events.Count; i++)
         {
             var input = _inputs[i];
-            var index = _enabled.Count;
-            while (index > 0 && input.Lane < _enabled[index - 1].Lane) index--;
-            var hasEarlierInLane = index > 0 && _enabled[index - 1].Lane == input.Lane;
-            if (_events[i].Code == NodeInput.Message || !hasEarlierInLane) _enabled.Insert(index, input);
+            var insertAt = _candidates.Count;
+            while (insertAt > 0 && input.Lane < _candidates[insertAt - 1].Lane) insertAt--;
+            var hasEarlierInLane = insertAt > 0 && _candidates[insertAt - 1].Lane == input.Lane;
+            if (_events[i].Code == NodeInput.Message || !hasEarlierInLane) _candidates.Insert(insertAt, input);
         }
     }
 

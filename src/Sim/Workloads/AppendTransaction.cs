@@ -14,8 +14,8 @@ internal sealed class AppendTransaction(
     AppendWorkload workload,
     SimNode node,
     RandomSource random,
-    string value,
-    IReadOnlyList<AppendPart> parts) : ITimedClient
+    string valueToAppend,
+    IReadOnlyList<AppendTransactionPart> parts) : ITimedClient
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
@@ -44,7 +44,7 @@ internal sealed class AppendTransaction(
             return;
         }
 
-        if (_transactionId != "") workload.RecordOutcome(value, response.Outcome);
+        if (_transactionId != "") workload.RecordOutcome(valueToAppend, response.Outcome);
         foreach (var order in response.Orders) _orders.Enqueue(order);
         if (_orders.Count == 0) OnEnded();
         else workload.WakeAfterThinkTime(this, random);
@@ -56,7 +56,7 @@ internal sealed class AppendTransaction(
         var dies = _stepsUntilDeath == 0;
         _stepsUntilDeath--;
         if (dies || !node.IsRunning) OnEnded();
-        else if (parts.FirstOrDefault(part => !part.IsRead) is { } unread) ReadPart(unread);
+        else if (parts.FirstOrDefault(part => !part.HasBeenRead) is { } unread) ReadPart(unread);
         else if (_orders.TryDequeue(out var order)) ExecuteBranchOrder(order);
         else SendBranchReports();
     }
@@ -71,7 +71,7 @@ internal sealed class AppendTransaction(
         workload.StartReplacementClient(random);
     }
 
-    private void ReadPart(AppendPart part) => new SimCall(part.Store, answer =>
+    private void ReadPart(AppendTransactionPart part) => new SimCall(part.Store, answer =>
     {
         if (answer is not StoreTold response)
         {
@@ -80,10 +80,10 @@ internal sealed class AppendTransaction(
         }
 
         part.RecordReadResult(response);
-        if (parts.All(each => each.IsRead))
+        if (parts.All(each => each.HasBeenRead))
         {
             var reads = parts.SelectMany(each => each.Reads).ToDictionary();
-            workload.RecordTransaction(new ListTransaction(value, reads, [.. parts.SelectMany(each => each.Appends)]));
+            workload.RecordTransaction(new ListTransaction(valueToAppend, reads, [.. parts.SelectMany(each => each.Appends)]));
             // Worked means that the branch has done its work, and is ready to be prepared.
             _reports.AddRange(parts.Select(each =>
                 new BranchReport(
@@ -103,7 +103,7 @@ internal sealed class AppendTransaction(
         }
 
         ClientRequest request = order.Action is BranchAction.Prepare or BranchAction.CommitAtOnce
-            ? part.CreatePrepareRequest(order.Branch, value, order.Action == BranchAction.CommitAtOnce)
+            ? part.CreatePrepareRequest(order.Branch, valueToAppend, order.Action == BranchAction.CommitAtOnce)
             : new EndBranch(order.Branch, order.Action == BranchAction.Commit);
         new SimCall(part.Store, answer =>
         {

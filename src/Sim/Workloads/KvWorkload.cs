@@ -36,7 +36,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
     private readonly KvService _service;
     private readonly List<KvClient> _clients = [];
     private readonly List<KvRequest> _frozenRequests = [];
-    private readonly long _endTicks;
+    private readonly long _endTimeTicks;
 
     // Counts the requests, so that each has a unique value to write.
     private long _lastValue;
@@ -47,7 +47,7 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
         _workload = workload;
         _service = new KvService(world, workload.Resources, workload.Keys);
         RecordedHistory = new KvHistory(new SimClientStage(world), workload.Id, keepsLatencies);
-        _endTicks = workload.Until?.Ticks ?? long.MaxValue;
+        _endTimeTicks = workload.Until?.Ticks ?? long.MaxValue;
         for (var i = 0; i < workload.Clients; i++)
         {
             var random = new RandomSource(world.Choices, "workload", $"{workload.Id}/{i}");
@@ -117,10 +117,10 @@ internal sealed class KvWorkload : IWorldPart, IClientWorkload
     private void SendRequest(KvClient client)
     {
         var now = _world.Simulation.Now;
-        if (now >= _endTicks || RecordedHistory.History.Operations.Count >= MaxOperations)
+        if (now >= _endTimeTicks || RecordedHistory.History.Operations.Count >= MaxOperations)
         {
             // Only the first client reports the limit, so that it is reported once.
-            if (now < _endTicks && client == _clients[0])
+            if (now < _endTimeTicks && client == _clients[0])
                 _world.Report(node: null, new Told("workload", $"{Id} has made {MaxOperations} operations and ends"));
             return;
         }

@@ -44,7 +44,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     private ClientCall _call;
 
     // No client is notified when an orphan is lost, so a second lock on the same node detects the loss instead.
-    private Sentinel? _sentinel;
+    private OrphanLossDetector? _lossDetector;
 
     // The mode in which the lock, or its orphan, is held; null until the first grant.
     private LockMode? _mode;
@@ -70,13 +70,13 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         _call = node.Clients.Connect(this);
         if (plan.IsPersistent && _willDie)
         {
-            _sentinel = new Sentinel(this, node);
+            _lossDetector = new OrphanLossDetector(this, node);
             _clientTag = $"{workload.NextValue()}";
         }
         // With leases, the main lock is requested only after the loss detector's lock is granted. An expiring lease
         // affects only granted locks, so a detector that still waits would not notice the loss.
-        if (_sentinel is not null && !_isOrphan && HolderExemptions.HasLeases(workload.World.Configuration))
-            _sentinel.OnGranted = Acquire;
+        if (_lossDetector is not null && !_isOrphan && HolderExemptions.HasLeases(workload.World.Configuration))
+            _lossDetector.OnGranted = Acquire;
         else
             Acquire();
     }
@@ -159,7 +159,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         {
             var flags = _isOrphan
                 ? LockFlags.Adopt
-                : DrawFlag(AcquireFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
+                : DrawFlag(AcquireFlags) | (_lossDetector is null ? 0 : LockFlags.Persistent);
             var mode = _mode ?? plan.DrawMode(random);
             var timeout = random.Below(4) == 0 ? TimeSpan.Zero : DrawTimeout();
             if (random.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
@@ -244,7 +244,7 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
         // Release explicitly, as Ocf.Client does, so that the node asks the lock master for a receipt.
         if (isClean) SendToNode(new ReleaseLock(_call.Number, ReleaseScope.All) { Call = CallAfter(1) });
         Disconnect(hasDied: !isClean);
-        _sentinel?.End();
+        _lossDetector?.End();
         workload.StartReplacementClient(random);
     }
 
@@ -279,13 +279,13 @@ internal sealed class LockClient(LockWorkload workload, SimNode node, RandomSour
     /// A second client on the same node, which holds a null lock that conflicts with nothing. It loses that lock only
     /// when the node gives up all locks, including orphans, and it then ends the main client.
     /// </summary>
-    private sealed class Sentinel : IClient
+    private sealed class OrphanLossDetector : IClient
     {
         private readonly LockClient _client;
         private readonly SimNode _node;
         private readonly ClientCall _call;
 
-        public Sentinel(LockClient client, SimNode node)
+        public OrphanLossDetector(LockClient client, SimNode node)
         {
             _call = node.Clients.Connect(this);
             _client = client;

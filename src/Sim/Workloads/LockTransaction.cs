@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// transactions can deadlock, unless one of them is told to give up its locks.
 /// </summary>
 internal sealed class LockTransaction(
-    LockWorkload workload, SimNode node, RandomSource random, IReadOnlyList<string> names)
+    LockWorkload workload, SimNode node, RandomSource random, IReadOnlyList<string> lockNames)
     : ILockClient
 {
     private ClientCall _call;
@@ -40,16 +40,16 @@ internal sealed class LockTransaction(
         {
             if (response.Outcome == LockOutcome.Deadlock && workload.HighestPriorityTransaction == this)
                 Ledger.Blame(
-                    $"the transaction with the highest priority is refused '{names[_acquiredCount]}' in a deadlock");
+                    $"the transaction with the highest priority is refused '{lockNames[_acquiredCount]}' in a deadlock");
             OnEnded();
             return;
         }
 
-        var name = names[_acquiredCount];
+        var name = lockNames[_acquiredCount];
         _acquiredCount++;
         Ledger.Granted(name, this, node.Id, response);
         workload.World.Truth.ChangedAspects |= Aspect.Operators;
-        if (_acquiredCount < names.Count) AcquireNext();
+        if (_acquiredCount < lockNames.Count) AcquireNext();
         else workload.WakeAfterThinkTime(this, random);
     }
 
@@ -62,11 +62,11 @@ internal sealed class LockTransaction(
         if (_isOver) return;
         _isOver = true;
         if (workload.HighestPriorityTransaction == this) workload.HighestPriorityTransaction = null;
-        foreach (var name in names.Take(_acquiredCount)) Ledger.Ended(name, this, isClean: true);
+        foreach (var name in lockNames.Take(_acquiredCount)) Ledger.Ended(name, this, isClean: true);
         workload.World.Truth.ChangedAspects |= Aspect.Operators;
 
         // End the call of each acquired lock, and the call for the next lock, which may still be waiting.
-        for (var i = 0; node.IsRunning && i <= _acquiredCount && i < names.Count; i++)
+        for (var i = 0; node.IsRunning && i <= _acquiredCount && i < lockNames.Count; i++)
             node.Schedule(delay: 0, NodeInput.Command, number: 0, new CallEnded(GetCall(i)));
         node.Clients.Disconnect(_call);
         workload.StartReplacementClient(random);
@@ -76,7 +76,7 @@ internal sealed class LockTransaction(
     {
         var owner = $"{node.Id}/{_call.Session}";
         var mode = random.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
-        var request = new TakeLock(names[_acquiredCount], mode, LockPlan.Forever, Text: "", owner)
+        var request = new TakeLock(lockNames[_acquiredCount], mode, LockPlan.Forever, Text: "", owner)
         {
             Call = GetCall(_acquiredCount), Priority = _priority,
         };

@@ -29,7 +29,7 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     private readonly List<(SimWal Wal, long Protected)> _beforeUpgrades = [];
 
     // The log of all acknowledged writes, and the position up to which no failover may lose them.
-    private SimWal? _acknowledged;
+    private SimWal? _acknowledgedLog;
     private long _protectedEnd;
 
     // The newest primary, its log when it took over, and whether an operator accepted a loss of data for that.
@@ -46,14 +46,14 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// </summary>
     public void RecordRestoreTarget(long time)
     {
-        if (_acknowledged is { } wal) _restoreTargets.TryAdd(time, wal.UpTo(wal.End * 2 / 3));
+        if (_acknowledgedLog is { } wal) _restoreTargets.TryAdd(time, wal.UpTo(wal.End * 2 / 3));
     }
 
     /// <summary>
     /// Returns the archived log for that time; null if there is none, or if it is of another major version.
     /// </summary>
     public SimWal? FindRestoreTarget(long time) =>
-        _restoreTargets.TryGetValue(time, out var wal) && wal.Timeline.System == _acknowledged?.Timeline.System
+        _restoreTargets.TryGetValue(time, out var wal) && wal.Timeline.System == _acknowledgedLog?.Timeline.System
             ? wal
             : null;
 
@@ -64,36 +64,36 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// <param name="node">The node that has made the new data, and is its primary.</param>
     /// <param name="wal">The log of the new data.</param>
     /// <param name="source">What the new data was made from.</param>
-    /// <param name="isLatest">The restore was meant to lose nothing.</param>
-    public void OnReplaced(NodeId node, SimWal wal, SimWal source, bool isLatest)
+    /// <param name="isRestoreToLatest">The restore was meant to lose nothing.</param>
+    public void OnReplaced(NodeId node, SimWal wal, SimWal source, bool isRestoreToLatest)
     {
         // A restore keeps the system identifier, whereas an upgrade changes it.
         var isRestore = wal.Timeline.System == source.Timeline.System;
-        var isLossAccepted = isRestore && !isLatest;
+        var isLossAccepted = isRestore && !isRestoreToLatest;
         _lastPrimary = (node, wal, isLossAccepted);
         // A restore to the latest state and an upgrade are checked like a promotion: the source must have the writes.
-        if (isLatest && _acknowledged is { } all)
-            ReportPromotion(all.End, _protectedEnd, source.CommonPrefixLength(all));
-        if (!isRestore && _acknowledged is { } before)
+        if (isRestoreToLatest && _acknowledgedLog is { } acknowledgedLog)
+            ReportPromotion(acknowledgedLog.End, _protectedEnd, source.CommonPrefixLength(acknowledgedLog));
+        if (!isRestore && _acknowledgedLog is { } logBeforeUpgrade)
         {
-            ReportPromotion(before.End, _protectedEnd, source.CommonPrefixLength(before));
-            _beforeUpgrades.Add((before, _protectedEnd));
+            ReportPromotion(logBeforeUpgrade.End, _protectedEnd, source.CommonPrefixLength(logBeforeUpgrade));
+            _beforeUpgrades.Add((logBeforeUpgrade, _protectedEnd));
         }
 
-        _acknowledged = isRestore ? source : wal;
-        _protectedEnd = _acknowledged.Value.End;
+        _acknowledgedLog = isRestore ? source : wal;
+        _protectedEnd = _acknowledgedLog.Value.End;
     }
 
     /// <summary>Records that a primary has acknowledged the writes in this log.</summary>
     /// <param name="protectedEnd">How many of these writes no failover may lose.</param>
     public void Add(SimWal wal, long protectedEnd)
     {
-        if (_lastPrimary is not { } last) return;
-        if (wal.Timeline == last.Wal.Timeline)
+        if (_lastPrimary is not { } lastPrimary) return;
+        if (wal.Timeline == lastPrimary.Wal.Timeline)
         {
             // False while nothing has been acknowledged.
-            var isAlreadyRecorded = wal.End <= _acknowledged?.End;
-            if (!isAlreadyRecorded) _acknowledged = wal;
+            var isAlreadyRecorded = wal.End <= _acknowledgedLog?.End;
+            if (!isAlreadyRecorded) _acknowledgedLog = wal;
             _protectedEnd = Math.Max(_protectedEnd, protectedEnd);
             return;
         }
@@ -101,7 +101,7 @@ internal sealed class AcknowledgedWrites(World world, int resource)
         // The log belongs to a previous primary that still acknowledges writes. Its writes beyond the point at which
         // the new primary's log branched off are lost. Report that once per timeline, as a loss in the new primary's
         // promotion.
-        var retainedEnd = wal.CommonPrefixLength(last.Wal);
+        var retainedEnd = wal.CommonPrefixLength(lastPrimary.Wal);
         if (retainedEnd >= wal.End) return;
         var isFirstReport = _reportedTimelines.Add(wal.Timeline);
         if (isFirstReport) ReportPromotion(wal.End, protectedEnd, retainedEnd);
@@ -113,16 +113,16 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// </summary>
     public void OnPromoted(NodeId node, SimWal wal, bool isForced)
     {
-        var isRollback = IsUpgradeUndoRequested && wal.Timeline.System != _acknowledged?.Timeline.System;
+        var isUpgradeUndo = IsUpgradeUndoRequested && wal.Timeline.System != _acknowledgedLog?.Timeline.System;
         // Undoing an upgrade gives up the writes since, so only what was acknowledged before the upgrade is owed.
-        if (isRollback)
+        if (isUpgradeUndo)
         {
             var index = _beforeUpgrades.FindLastIndex(each => each.Wal.Timeline.System == wal.Timeline.System);
-            if (index >= 0) (_acknowledged, _protectedEnd) = _beforeUpgrades[index];
+            if (index >= 0) (_acknowledgedLog, _protectedEnd) = _beforeUpgrades[index];
         }
-        var retainedEnd = wal.CommonPrefixLength(_acknowledged);
+        var retainedEnd = wal.CommonPrefixLength(_acknowledgedLog);
         _lastPrimary = (node, wal, isForced);
-        ReportPromotion(_acknowledged?.End ?? 0, _protectedEnd, retainedEnd);
+        ReportPromotion(_acknowledgedLog?.End ?? 0, _protectedEnd, retainedEnd);
         TruncateTo(retainedEnd);
     }
 
@@ -131,7 +131,7 @@ internal sealed class AcknowledgedWrites(World world, int resource)
     /// </summary>
     public void OnErased(SimWal?[] survivingLogs)
     {
-        TruncateTo(survivingLogs.Max(each => _acknowledged?.CommonPrefixLength(each) ?? 0));
+        TruncateTo(survivingLogs.Max(each => _acknowledgedLog?.CommonPrefixLength(each) ?? 0));
         for (var i = 0; i < _beforeUpgrades.Count; i++)
         {
             var (wal, protectedEnd) = _beforeUpgrades[i];
@@ -142,7 +142,7 @@ internal sealed class AcknowledgedWrites(World world, int resource)
 
     private void TruncateTo(long end)
     {
-        _acknowledged = _acknowledged?.UpTo(end);
+        _acknowledgedLog = _acknowledgedLog?.UpTo(end);
         _protectedEnd = Math.Min(_protectedEnd, end);
     }
 

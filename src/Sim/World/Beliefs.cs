@@ -102,7 +102,7 @@ internal sealed class Beliefs(World world)
                 var members = _views[node.Index]?.Nodes ?? NodeSet.Empty;
                 world.CoverageCounter.OnKnownOffChanged(_knownOff[node.Index], changed.KnownOff, members);
                 _knownOff[node.Index] = changed.KnownOff;
-                SetPending(node, changed.Pending);
+                SetPendingFencing(node, changed.Pending);
                 world.Truth.ChangedAspects |= Aspect.Fencing;
                 break;
         }
@@ -115,7 +115,7 @@ internal sealed class Beliefs(World world)
         _views[node.Index] = null;
         _quorate[node.Index] = false;
         _knownOff[node.Index] = NodeSet.Empty;
-        SetPending(node, NodeSet.Empty);
+        SetPendingFencing(node, NodeSet.Empty);
     }
 
     /// <inheritdoc cref="IServiceTruth.FencingDecidedAt"/>
@@ -134,21 +134,21 @@ internal sealed class Beliefs(World world)
     /// Updates the targets that a node waits to have fenced. A target that is pending again within one token timeout
     /// keeps its earlier decision time, because a new view has then only rediscovered the same lost node.
     /// </summary>
-    private void SetPending(NodeId node, NodeSet pending)
+    private void SetPendingFencing(NodeId node, NodeSet pending)
     {
         if (_pendingFencing[node.Index] == pending) return;
         _pendingFencing[node.Index] = pending;
         var now = world.Simulation.Now;
-        var all = _pendingFencing.Aggregate((one, other) => one | other);
-        foreach (var target in _allPendingFencing - all) _pendingSpans[target.Index].Until = now;
-        foreach (var target in all - _allPendingFencing)
+        var nowPending = _pendingFencing.Aggregate((one, other) => one | other);
+        foreach (var target in _allPendingFencing - nowPending) _pendingSpans[target.Index].Until = now;
+        foreach (var target in nowPending - _allPendingFencing)
         {
             // Zero if the target has never been pending before.
             var lastPendingAt = _pendingSpans[target.Index].Until;
             var isNewDecision = lastPendingAt == 0 || now - lastPendingAt > world.Configuration.Timing.Token.Ticks;
             if (isNewDecision) _pendingSpans[target.Index].Since = now;
         }
-        _allPendingFencing = all;
+        _allPendingFencing = nowPending;
     }
 
     /// <summary>Handles a remote node's quorum, which means that the node is attached to a member.</summary>
@@ -164,13 +164,13 @@ internal sealed class Beliefs(World world)
 
     private void OnQuorumDecided(NodeId node, QuorumDecided decided)
     {
-        var isNew = _views[node.Index]?.Id != decided.View.Id;
+        var isNewView = _views[node.Index]?.Id != decided.View.Id;
         world.CoverageCounter.OnViewInstalled(_views[node.Index], decided.View, _quorate[node.Index], decided.Quorate);
         _views[node.Index] = decided.View;
         _quorate[node.Index] = decided.Quorate;
         LastEpoch = Math.Max(LastEpoch, decided.View.Id.Epoch);
         NewlyInstalled.Add(new InstalledView(node, world.Nodes[node.Index].IncarnationCount, decided.View));
         world.Truth.ChangedAspects |= Aspect.Views;
-        world.Report(node, new ViewChanged(decided.View, decided.Quorate, isNew));
+        world.Report(node, new ViewChanged(decided.View, decided.Quorate, isNewView));
     }
 }

@@ -28,7 +28,7 @@ internal static class BusyStorage
                 && IsPresentOnNode(dependency.First) && IsPresentOnNode(dependency.Then))
             .Select(dependency => cluster.Resources[dependency.Then.Resource]).FirstOrDefault();
 
-        bool IsPresentOnNode(InRole each) =>
+        bool IsPresentOnNode(ResourceInRole each) =>
             (each.IsPromoted ? world.Truth.Promotion(each.Resource) : world.Truth.Resource(each.Resource))
             .PresentOn.Contains(node);
     }

@@ -37,7 +37,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
             && notification.Action is AgentAction.Stop or AgentAction.Demote;
         if (isLocalStop) return;
         var instance = _instances[node.Index];
-        instance.Incarnation = world.Nodes[node.Index].IncarnationCount;
+        instance.LastNotifiedIncarnation = world.Nodes[node.Index].IncarnationCount;
         instance.PreNotification = notification.IsBefore ? notification : null;
         if (!notification.IsBefore)
         {
@@ -48,7 +48,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         {
             // The next change is announced while a post-notification is still owed, so that one was missed. The
             // exception is a failed instance, which is notified only of its own demotion or stop.
-            var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.Incarnation);
+            var isFailed = world.Truth.Resource(resource).HasFailedIn(node, instance.LastNotifiedIncarnation);
             var isOwnStop =
                 notification.Action is AgentAction.Stop or AgentAction.Demote && notification.Subjects.Contains(node);
             if (!isFailed || !isOwnStop) MissedCount++;
@@ -69,7 +69,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         // These need no pre-notification of the peers, because a node also demotes and stops instances by itself when
         // it has lost contact with the others.
         if (action is AgentAction.Stop or AgentAction.Demote) return;
-        foreach (var peer in FindHealthyPeers(node))
+        foreach (var peer in FindPeersToNotify(node))
         {
             var instance = _instances[peer.Index];
             var wasNotified = instance.PreNotification is { } notification && notification.Action == action
@@ -89,7 +89,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         // If the view has changed during the action, an earlier coordinator requested the action. The new coordinator
         // may have read the state only after the action ended, and then need not send a post-notification.
         if (startView != GetViewId(node)) return;
-        foreach (var peer in FindHealthyPeers(node))
+        foreach (var peer in FindPeersToNotify(node))
         {
             var instance = _instances[peer.Index];
             if (instance.AwaitedInView != GetViewId(peer)) instance.AwaitedPostNotifications = NodeSet.Empty;
@@ -114,7 +114,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
     /// Returns the other instances that the coordinator must notify: they are active in the same view, have not failed,
     /// are in no action of their own, and have already had a notification since their daemon started.
     /// </summary>
-    private NodeSet FindHealthyPeers(NodeId node)
+    private NodeSet FindPeersToNotify(NodeId node)
     {
         var peers = NodeSet.Empty;
         var truth = world.Truth.Resource(resource);
@@ -122,7 +122,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         {
             var incarnation = world.Nodes[peer.Index].IncarnationCount;
             var known = _instances[peer.Index];
-            var isIdleAndNotified = known.PendingChangeView is null && known.Incarnation == incarnation;
+            var isIdleAndNotified = known.PendingChangeView is null && known.LastNotifiedIncarnation == incarnation;
             if (isIdleAndNotified && GetViewId(peer) == GetViewId(node) && !truth.HasFailedIn(peer, incarnation))
                 peers += peer;
         }
@@ -137,7 +137,7 @@ internal sealed class CloneNotificationChecker(World world, int resource)
         /// The incarnation of the node in which this instance last received a notification. Before the first, it may
         /// still be starting or being probed.
         /// </summary>
-        public int Incarnation { get; set; }
+        public int LastNotifiedIncarnation { get; set; }
 
         /// <summary>The last pre-notification; null once the post-notification has arrived.</summary>
         public PeerNews? PreNotification { get; set; }

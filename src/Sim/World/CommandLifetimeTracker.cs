@@ -30,7 +30,7 @@ internal sealed class CommandLifetimeTracker(World world)
     }
 
     public bool MayHaveExpired(int group, long until) => AttemptsFor(group, until)
-        .Any(each => MayHaveRunOut(each) || (each.ExpiresByDate && world.Nodes.Any(node => node.Date >= until)));
+        .Any(each => MayCountdownHaveEnded(each) || (each.ExpiresByDate && world.Nodes.Any(node => node.Date >= until)));
 
     /// <summary>
     /// Whether the lifetime has certainly ended: no attempt is unanswered, there is a coordinator, and no node still
@@ -51,13 +51,13 @@ internal sealed class CommandLifetimeTracker(World world)
     /// Whether the countdown may have run out. A new coordinator continues the countdown on its own clock. So in the
     /// worst case it has run on each fast clock in turn, and the time that all of them have gained adds up.
     /// </summary>
-    private bool MayHaveRunOut(Attempt attempt)
+    private bool MayCountdownHaveEnded(Attempt attempt)
     {
         var elapsed = Now - attempt.SentAt;
-        var gained =
+        var ticksGainedByFastClocks =
             world.Nodes.Zip(attempt.Clocks, (node, clockAtSend) => node.Clock.Read(Now) - clockAtSend - elapsed)
                 .Sum(gain => Math.Max(0, gain));
-        return elapsed + gained >= attempt.Sent.Command.Lifetime * TimeSpan.TicksPerSecond;
+        return elapsed + ticksGainedByFastClocks >= attempt.Sent.Command.Lifetime * TimeSpan.TicksPerSecond;
     }
 
     /// <summary>One sending of a command with a lifetime, and what each node's clock showed at that time.</summary>

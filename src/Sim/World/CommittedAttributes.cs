@@ -23,7 +23,7 @@ internal sealed class CommittedAttributes(World world)
     /// <summary>
     /// Whether the last write of the attribute was in a history that an operator's recovery has abandoned.
     /// </summary>
-    public bool IsGivenUp(AttributeName name) =>
+    public bool IsLastWriteAbandoned(AttributeName name) =>
         _writes.TryGetValue(name, out var lastWrite)
             && world.Truth.Prohibitions.AbandonedCommits.Contains(lastWrite.Commit);
 
@@ -41,7 +41,7 @@ internal sealed class CommittedAttributes(World world)
         var namesInRule = _writes.Keys.Where(name => name.Owner == cluster.NameOf(node)
             && conditions.Any(each => (each as AttributeCondition)?.Attribute == name.Name)).ToList();
         var values =
-            namesInRule.Select(name => new AttributeValue(name, ValueOf(name))).Where(each => each.Value is not null);
+            namesInRule.Select(name => new AttributeValue(name, GetCurrentValue(name))).Where(each => each.Value is not null);
         // The result is null if the rule cannot be decided, which is no ban either.
         var isMatch = new PlacementRuleEvaluator(cluster, [.. values], nowUnixSeconds: null).Evaluate(rule, node);
         if (isMatch != true) return null;
@@ -49,9 +49,9 @@ internal sealed class CommittedAttributes(World world)
         var lastCommit = namesInRule.Select(name => _writes[name].Commit).DefaultIfEmpty().MaxBy(commit => commit.Time);
         return new Prohibition("a rule on attributes bans it there", IsTicket: false, lastCommit.View, lastCommit.Time)
         {
-            IsDiscardedByOperator = namesInRule.Exists(IsGivenUp),
+            IsDiscardedByOperator = namesInRule.Exists(IsLastWriteAbandoned),
             // A boot has cleared one of the transient attributes, which the log may not show yet.
-            FollowsFromBoot = namesInRule.Exists(name => ValueOf(name) != _writes[name].Value),
+            FollowsFromBoot = namesInRule.Exists(name => GetCurrentValue(name) != _writes[name].Value),
         };
     }
 
@@ -78,17 +78,17 @@ internal sealed class CommittedAttributes(World world)
     {
         if (write.Delay > TimeSpan.Zero || !_writes.TryGetValue(write.Name, out var lastWrite)) return;
         var isCommittedSinceRequest = lastWrite.Commit.Time >= requestedAt;
-        if (isCommittedSinceRequest || ValueOf(write.Name) == write.Value) return;
+        if (isCommittedSinceRequest || GetCurrentValue(write.Name) == write.Value) return;
         // A later write that the node accepted while this one waited may replace it (see the scenario
         // a-write-that-a-later-one-replaces-is-confirmed-with-it).
-        if (ValueOf(write.Name) == _lastRequestedValues[(node, write.Name)]) return;
+        if (GetCurrentValue(write.Name) == _lastRequestedValues[(node, write.Name)]) return;
         if (world.Configuration.RemoteNodes.Contains(node)) return; // A remote node has no views.
         // If the commit was made in the node's current view or a later one, the node may not have received it yet.
         // The comparison is false if the node has no view.
         var mayNotKnowCommit = world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(lastWrite.Commit.View) <= 0;
         if (mayNotKnowCommit) return;
         if (ReplicatedStateLostExemption.Excuses(world.Facts, OperatorsTestbed.Answered.Id)) return;
-        if (SurvivorGivenUpExemption.Excuses(world.Facts, IsGivenUp(write.Name), OperatorsTestbed.Answered.Id)) return;
+        if (SurvivorGivenUpExemption.Excuses(world.Facts, IsLastWriteAbandoned(write.Name), OperatorsTestbed.Answered.Id)) return;
         world.ReportWrongAnswer(
             $"{world.Configuration.NameOf(node)} confirms a write of {write.Name.Name} of {write.Name.Owner}, "
             + "which is not committed");
@@ -97,7 +97,7 @@ internal sealed class CommittedAttributes(World world)
     /// <summary>
     /// Returns the committed value; null for a transient attribute whose machine has booted since the write.
     /// </summary>
-    private string? ValueOf(AttributeName name) =>
+    private string? GetCurrentValue(AttributeName name) =>
         _writes[name].PowerGeneration == PowerGenerationOf(name) ? _writes[name].Value : null;
 
     /// <summary>

@@ -61,7 +61,7 @@ internal sealed class ConfirmedCommandChecker(World world)
     /// <summary>
     /// Whether an undoing command with this action, such as an enable, was sent for the group and has no outcome yet.
     /// </summary>
-    public bool MayTakeEffect(OperatorAction action, int group) => _pendingUndos.Exists(each =>
+    public bool IsUndoPending(OperatorAction action, int group) => _pendingUndos.Exists(each =>
         each.Command.Action == action && each.Command.Resource == group
         && each.Outcome is not (OperatorOutcome.Done or OperatorOutcome.Refused));
 
@@ -133,12 +133,12 @@ internal sealed class ConfirmedCommandChecker(World world)
     private bool IsExempt(ClusterConfiguration cluster, Commit commit)
     {
         var invariant = OperatorsTestbed.Answered.Id;
-        var isGivenUp = world.Truth.Prohibitions.AbandonedCommits.Contains(commit);
+        var isCommitAbandoned = world.Truth.Prohibitions.AbandonedCommits.Contains(commit);
         return QuorumIgnoredExemption.Excuses(world.Facts, invariant)
             || UnfencedPairExemption.ExcusesStart(world.Facts, cluster, invariant)
             || ReplicatedStateLostExemption.Excuses(world.Facts, invariant)
             || SurvivorGivenUpExemption.ExcusesTakeover(world.Facts, cluster)
-            || SurvivorGivenUpExemption.Excuses(world.Facts, isGivenUp, invariant);
+            || SurvivorGivenUpExemption.Excuses(world.Facts, isCommitAbandoned, invariant);
     }
 
     /// <summary>

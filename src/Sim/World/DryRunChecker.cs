@@ -45,7 +45,7 @@ internal sealed class DryRunChecker(World world) : IChecker
 
     private long Now => world.Simulation.Now;
 
-    private SimNode? Coordinator => world.Nodes.FirstOrDefault(node => ManagerOf(node) is { IsCoordinator: true });
+    private SimNode? Coordinator => world.Nodes.FirstOrDefault(node => FindPlanningManager(node) is { IsCoordinator: true });
 
     /// <summary>
     /// Whether the cluster is quiet enough for a comparison. The step that gives the command has already counted as one
@@ -58,7 +58,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         if (Now - quietSince < QuietPeriodTicks || Coordinator is not { } coordinator) return false;
         // The coordinator must be stable, and hold no command that will expire. Its situation is the snapshot of the
         // cluster from which it plans.
-        if (ManagerOf(coordinator)
+        if (FindPlanningManager(coordinator)
             is not { IsStable: true, Decisions.Lifetimes: [], Overview.CurrentSituation: { } situation }) return false;
         var isAnyNodeLeaving = !(situation.Leaving | _nodesWaitingForClients).IsEmpty;
         if (isAnyNodeLeaving || MayMoveByTimer(situation)) return false;
@@ -82,12 +82,12 @@ internal sealed class DryRunChecker(World world) : IChecker
             Host = new HostFacts(stack, coordinator.Date, MachineFacts.Simulated),
         };
         // The first part of the answer carries the outcome and any objection.
-        var answer = request.Answer(stack.Context.Configuration).Cast<Previewed>().ToArray();
+        var answerParts = request.Answer(stack.Context.Configuration).Cast<Previewed>().ToArray();
 
         // A move whose flag IsMove is false is forced, so the cluster will carry it out despite the objection.
-        if (command is { Action: OperatorAction.Move, IsMove: false }) answer[0] = answer[0] with { Objection = "" };
-        if (!isQuiet || answer[0].Outcome != OperatorOutcome.Done) return;
-        var predicted = new PredictedState(world, answer);
+        if (command is { Action: OperatorAction.Move, IsMove: false }) answerParts[0] = answerParts[0] with { Objection = "" };
+        if (!isQuiet || answerParts[0].Outcome != OperatorOutcome.Done) return;
+        var predicted = new PredictedState(world, answerParts);
         _comparison = new Comparison(sent, predicted, ComputeInputFingerprint(predicted)) { ChangedAt = Now };
     }
 
@@ -170,7 +170,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         return _comparison is { Difference: { } difference } ? Describe(_comparison, difference) : _violation;
     }
 
-    private static IPlanningManager? ManagerOf(SimNode node) =>
+    private static IPlanningManager? FindPlanningManager(SimNode node) =>
         node.HasManager ? node.Stack?.Of<IManager>() as ResourceManager : null;
 
     /// <summary>
@@ -202,7 +202,7 @@ internal sealed class DryRunChecker(World world) : IChecker
         world.Configuration.Resources.All(each =>
             !IsBroken(node, each.Index) && world.Truth.Promotion(each.Index).UnnoticedChangeOn.IsEmpty
             && !IsCatchingUp(each.Index)
-            && world.Truth.IsActive(each.Index, node.Id) == IsBelievedRunning(situation, each.Id, node.Id));
+            && world.Truth.IsPresent(each.Index, node.Id) == IsBelievedRunning(situation, each.Id, node.Id));
 
     private static bool IsBelievedRunning(Situation situation, string resourceId, NodeId node)
     {
@@ -231,9 +231,9 @@ internal sealed class DryRunChecker(World world) : IChecker
     {
         if (world.Nodes.FirstOrDefault(node => node.IsRunning && !predicted.EndingNodes.Contains(node.Id))?.Stack
             is not { } stack) return "";
-        var ending = predicted.EndingNodes.Select(world.Configuration.NameOf);
+        var endingNodeNames = predicted.EndingNodes.Select(world.Configuration.NameOf);
         var attributes = stack.Of<IAttributes>().All.Changes
-            .Where(each => !ending.Contains(each.Name.Owner) && each.Name.Scope != AttributeName.DatabaseScope);
+            .Where(each => !endingNodeNames.Contains(each.Name.Owner) && each.Name.Scope != AttributeName.DatabaseScope);
         var tickets = string.Join(' ', stack.StatusOf("tickets")?.Values ?? []);
         return $"{stack.Context.Configuration.Agreed.Number} {string.Join(' ', attributes)} {tickets}";
     }

@@ -27,10 +27,10 @@ internal sealed class GroundTruth
     // These arrays are indexed by resource.
     private readonly ResourceTruth[] _resources;
     private readonly ResourceTruth[] _promotions;
-    private readonly CloneNotificationChecker?[] _notifications;
+    private readonly CloneNotificationChecker?[] _notificationCheckers;
 
     // The nodes whose instance was started before a setting outside the cluster file changed.
-    private readonly NodeSet[] _outdated;
+    private readonly NodeSet[] _outdatedInstances;
 
     // The two models of replicated data: one for the agent ocf:heartbeat:pgsql, and one for Ocf's own PostgreSQL agent.
     private readonly SimDatabase?[] _databases;
@@ -39,14 +39,14 @@ internal sealed class GroundTruth
     public GroundTruth(World world)
     {
         _world = world;
-        var count = world.Configuration.Nodes.Count;
-        Machines = new MachineTruth[count];
-        for (var i = 0; i < count; i++) Machines[i] = new MachineTruth();
+        var nodeCount = world.Configuration.Nodes.Count;
+        Machines = new MachineTruth[nodeCount];
+        for (var i = 0; i < nodeCount; i++) Machines[i] = new MachineTruth();
         _resources = new ResourceTruth[world.Configuration.Resources.Count];
-        _outdated = new NodeSet[_resources.Length];
-        for (var i = 0; i < _resources.Length; i++) _resources[i] = new ResourceTruth(count);
-        _promotions = [.. _resources.Select(_ => new ResourceTruth(count))];
-        _notifications = [.. world.Configuration.Resources.Select(
+        _outdatedInstances = new NodeSet[_resources.Length];
+        for (var i = 0; i < _resources.Length; i++) _resources[i] = new ResourceTruth(nodeCount);
+        _promotions = [.. _resources.Select(_ => new ResourceTruth(nodeCount))];
+        _notificationCheckers = [.. world.Configuration.Resources.Select(
             each => each.CloneOptions is { Notifies: true } ? new CloneNotificationChecker(world, each.Index) : null)];
         _databases = [.. world.Configuration.Resources.Select(each => SimDatabase.TryCreate(world, each))];
         _replications = [.. world.Configuration.Resources.Select(
@@ -55,8 +55,8 @@ internal sealed class GroundTruth
         Demotions = new RecordedDemotionTracker(world);
         Copies = new RunningCopyTracker(this, world.Configuration);
         Beliefs = new Beliefs(world);
-        Fencing = new FencingHistory(count);
-        Faults = new FaultTimeTracker(count);
+        Fencing = new FencingHistory(nodeCount);
+        Faults = new FaultTimeTracker(nodeCount);
         CommandRecorder = new CommandRecorder(world);
         Lifetimes = new CommandLifetimeTracker(world);
         DryRuns = new DryRunChecker(world);
@@ -99,7 +99,7 @@ internal sealed class GroundTruth
         get
         {
             var quorums = _world.Exemptions.Quorums;
-            var copies = _world.Exemptions.Copies;
+            var copies = _world.Exemptions.ReplicaLag;
             var cluster = _world.Configuration;
             if (quorums.WasFoundedAgain || quorums.HasLostWriteQuorum(cluster)) return true;
 
@@ -155,26 +155,26 @@ internal sealed class GroundTruth
     /// <summary>
     /// Counts the instances that run with old settings, from outside the cluster file or from inside it.
     /// </summary>
-    public int CountOutdated(int resource) => ((_outdated[resource] & _resources[resource].ActiveOn)
+    public int CountOutdated(int resource) => ((_outdatedInstances[resource] & _resources[resource].ActiveOn)
         | Copies.OutdatedOn(_world.Configuration.Resources[resource])).Count;
 
     /// <summary>
     /// Marks all running instances as outdated, because a setting outside the cluster file has changed.
     /// </summary>
-    public void OnParameterChanged(int resource) => _outdated[resource] = _resources[resource].ActiveOn;
+    public void OnParameterChanged(int resource) => _outdatedInstances[resource] = _resources[resource].ActiveOn;
 
     public void OnReloaded(int resource, NodeId node)
     {
         MarkChanged(resource);
-        _outdated[resource] -= node;
+        _outdatedInstances[resource] -= node;
     }
 
-    public int MissedNotifications(int resource) => _notifications[resource]?.MissedCount ?? 0;
+    public int MissedNotifications(int resource) => _notificationCheckers[resource]?.MissedCount ?? 0;
 
     /// <summary>
     /// Whether the resource is present on the node: it runs there, with or without its storage.
     /// </summary>
-    public bool IsActive(int resource, NodeId node) => _resources[resource].PresentOn.Contains(node);
+    public bool IsPresent(int resource, NodeId node) => _resources[resource].PresentOn.Contains(node);
 
     /// <summary>
     /// Returns when the machine lost its power, its daemon, its responsiveness or a connection; null if it has them
@@ -278,8 +278,8 @@ internal sealed class GroundTruth
         else
             _world.Exemptions.Settling.OnMonitorBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
         if (call is { Action: AgentAction.Notify, News: { } update })
-            _notifications[call.Resource]?.OnNotified(node, call.Definition.Id, update);
-        else if (call.Action.ChangesInstance()) _notifications[call.Resource]?.OnActionStarted(node, call.Action);
+            _notificationCheckers[call.Resource]?.OnNotified(node, call.Definition.Id, update);
+        else if (call.Action.ChangesInstance()) _notificationCheckers[call.Resource]?.OnActionStarted(node, call.Action);
         var isStop = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
         if (isStop) DryRuns.OnStop(call.Resource, node);
         var changesState = isStop || call.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Demote;
@@ -296,7 +296,7 @@ internal sealed class GroundTruth
     {
         MarkChanged(call.Resource);
         // Only a clone with notifications can have an unannounced action.
-        var isUnannounced = _notifications[call.Resource]?.WasAnnounced(node, call) == false;
+        var isUnannounced = _notificationCheckers[call.Resource]?.WasAnnounced(node, call) == false;
         NewlyBegunActions.Add(Prohibitions.RecordActionStart(node, call) with { IsUnannounced = isUnannounced });
         // BeginEnding records that the instance or its role is about to end. A live migration ends neither.
         if (call.Action == AgentAction.Stop) _resources[call.Resource].BeginEnding(node);
@@ -316,7 +316,7 @@ internal sealed class GroundTruth
     {
         if (CanBlockPlan(call)) _world.Exemptions.Settling.OnActionEnds(node, call.Resource, _world.Simulation.Now);
         else _world.Exemptions.Settling.OnMonitorEnds(node, call.Resource, _world.Simulation.Now);
-        if (call.Action.ChangesInstance()) _notifications[call.Resource]?.OnActionEnded(node);
+        if (call.Action.ChangesInstance()) _notificationCheckers[call.Resource]?.OnActionEnded(node);
         if (call.Action != AgentAction.Monitor) return;
         // If a stop had begun on this node, the successful monitor shows that it has not ended the resource.
         var isEndCancelled = _resources[call.Resource].CancelEnding(node);
@@ -325,7 +325,7 @@ internal sealed class GroundTruth
 
     public void OnStarted(int resource, NodeId node)
     {
-        if (IsActive(resource, node)) return;
+        if (IsPresent(resource, node)) return;
         // A start reads the current settings, just as a reload does.
         OnReloaded(resource, node);
         var previousOwner = _resources[resource].Owner;
@@ -363,7 +363,7 @@ internal sealed class GroundTruth
     public void OnPromoted(int resource, NodeId node)
     {
         _promotions[resource].ForgetDemotion(node);
-        if (!IsActive(resource, node) || _promotions[resource].ActiveOn.Contains(node)) return;
+        if (!IsPresent(resource, node) || _promotions[resource].ActiveOn.Contains(node)) return;
         MarkChanged(resource);
         _promotions[resource].Started(node, _world.Simulation.Now);
         // An instance that is fenced from its storage cannot write, so it does not count as a new primary.
@@ -386,9 +386,9 @@ internal sealed class GroundTruth
     public void OnStopped(int resource, NodeId node)
     {
         OnDemoted(resource, node);
-        var wasActive = IsActive(resource, node);
+        var wasPresent = IsPresent(resource, node);
         _resources[resource].Stopped(node, _world.Simulation.Now);
-        if (!wasActive) return;
+        if (!wasPresent) return;
         Keeper(resource, node)?.Stop(isClean: true);
         _databases[resource]?.Refresh();
         MarkChanged(resource);
@@ -417,7 +417,7 @@ internal sealed class GroundTruth
 
     public void OnResourceCrashed(int resource, NodeId node)
     {
-        if (!IsActive(resource, node)) return;
+        if (!IsPresent(resource, node)) return;
         MarkChanged(resource);
         Keeper(resource, node)?.Stop(isClean: false);
         _resources[resource].UnnoticedChangeOn += node;
@@ -462,9 +462,9 @@ internal sealed class GroundTruth
     public void OnPowerLost(NodeId node)
     {
         for (var i = 0; i < _replications.Length; i++) Keeper(i, node)?.Stop(isClean: false);
-        for (var i = 0; i < _notifications.Length; i++)
-            if (IsActive(i, node))
-                _notifications[i]?.OnInstanceLost(node);
+        for (var i = 0; i < _notificationCheckers.Length; i++)
+            if (IsPresent(i, node))
+                _notificationCheckers[i]?.OnInstanceLost(node);
         foreach (var resource in (ReadOnlySpan<ResourceTruth>)[.. _resources, .. _promotions])
         {
             if (resource.ActiveOn.Contains(node)) ChangedAspects |= Aspect.Resources;
@@ -482,8 +482,8 @@ internal sealed class GroundTruth
     {
         var machine = _world.Nodes[node.Index];
         DryRuns.OnDisturbed();
-        var isLasting = machine.Agents.Faults.IsBroken(resource);
-        Faults.OnAgentFailed(node, _world.Simulation.Now, isLasting ? (resource, machine.BootCount) : null);
+        var isAgentStillBroken = machine.Agents.Faults.IsBroken(resource);
+        Faults.OnAgentFailed(node, _world.Simulation.Now, isAgentStillBroken ? (resource, machine.BootCount) : null);
         MarkChanged(resource);
         _resources[resource].Failed(node, machine.IncarnationCount, machine.BootCount, exitCode);
         if (barsRestart) _resources[resource].Ban(node, machine.BootCount);

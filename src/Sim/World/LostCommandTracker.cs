@@ -23,20 +23,20 @@ internal sealed class LostCommandTracker(World world)
         world.Exemptions.Quorums.RecoveryCount + world.Nodes.Sum(node => node.Disk.ReplacementCount);
 
     private bool MayHaveLostCommits => world.Truth.MayHaveLostState
-        || world.Exemptions.Quorums.WasRecovered || world.Exemptions.Copies.HasUnnoticedRollback;
+        || world.Exemptions.Quorums.WasRecovered || world.Exemptions.ReplicaLag.HasUnnoticedRollback;
 
     public void OnCommandSent((OperatorAction Kind, int Subject) setting) =>
         _lossCountAtLastCommand[setting] = LossCount;
 
     /// <summary>Whether a disable or an unmanage of the group is in force again.</summary>
-    public bool IsGroupHeldDown(int group) =>
+    public bool IsGroupDisabledOrUnmanagedAgain(int group) =>
         IsInForceAgain(
-            OperatorAction.Disable, node: default, group, state => OverrideOf(group, state).IsWanted == false)
+            OperatorAction.Disable, node: default, group, state => GetGroupSettings(group, state).IsWanted == false)
         || IsInForceAgain(
-            OperatorAction.Unmanage, node: default, group, state => OverrideOf(group, state).IsManaged == false);
+            OperatorAction.Unmanage, node: default, group, state => GetGroupSettings(group, state).IsManaged == false);
 
     /// <summary>Whether a standby, a maintenance or a lock of the node is in force again.</summary>
-    public bool IsNodeHeldEmpty(NodeId node) =>
+    public bool IsNodeOutOfServiceAgain(NodeId node) =>
         IsInForceAgain(OperatorAction.Standby, node, group: 0, state => state.Standby.Contains(node))
         || IsInForceAgain(OperatorAction.Maintenance, node, group: 0, state => state.Maintenance.Contains(node))
         || IsInForceAgain(OperatorAction.Lock, node, group: 0, state => state.Locked.Contains(node));
@@ -44,11 +44,11 @@ internal sealed class LostCommandTracker(World world)
     public bool IsBannedAgain(int resource, NodeId node)
     {
         var group = world.Configuration.FindGroupWith(world.Configuration.Resources[resource].Id);
-        return IsInForceAgain(OperatorAction.Ban, node, group, state => OverrideOf(group, state).Banned.Contains(node));
+        return IsInForceAgain(OperatorAction.Ban, node, group, state => GetGroupSettings(group, state).Banned.Contains(node));
     }
 
     /// <summary>Returns what operators have set for the group. A property is null if they have not set it.</summary>
-    private GroupOverride OverrideOf(int group, OperatorState state) =>
+    private GroupOverride GetGroupSettings(int group, OperatorState state) =>
         state.WordOn(ResourceAliases.FindCurrentGroupId(world.Files[^1], world.Configuration.Groups[group].Id));
 
     private bool IsInForceAgain(OperatorAction action, NodeId node, int group, Func<OperatorState, bool> hasDecision)

@@ -41,7 +41,7 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     /// the fault. A null fault means the shared disk.
     /// </summary>
     public ulong GetRegisteredReader(FenceSession session, DeviceFaultKind? faultKind) =>
-        GetOrAddSlot(session, faultKind).Reader;
+        GetOrAddSlot(session, faultKind).RegisteredIncarnation;
 
     /// <summary>
     /// Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill
@@ -74,7 +74,7 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
             Readers += session.Requester.Id;
             var wantsToRegister = call.Life > 0;
             if (wantsToRegister && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang))
-                slot.Reader = call.Life;
+                slot.RegisteredIncarnation = call.Life;
 
             // A restarted daemon first reads without registering, to check that this is the disk which its last
             // incarnation used. Without a fault, that first read does not mean that the node has failed to register.
@@ -84,12 +84,12 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
                 UnregisteredNodes = isRegistered ? UnregisteredNodes - call.Target : UnregisteredNodes + call.Target;
             }
 
-            reply = reply with { Life = faultKind == DeviceFaultKind.Lie ? 0 : slot.Pill, Reader = slot.Reader };
+            reply = reply with { Life = faultKind == DeviceFaultKind.Lie ? 0 : slot.PillIncarnation, Reader = slot.RegisteredIncarnation };
         }
         else
         {
             world.Truth.OnFenceRequested(session.Requester.Id, call.Target);
-            reply = reply with { Outcome = PowerOutcome.Off, Reader = slot.Reader };
+            reply = reply with { Outcome = PowerOutcome.Off, Reader = slot.RegisteredIncarnation };
         }
 
         var writesPill =
@@ -115,8 +115,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     {
         if (occurrence.Content is not (PowerCall call, Slot slot)) return;
         // Life is zero if the requester has never seen the target. The pill then names the registered incarnation.
-        var condemnedIncarnation = call.Life > 0 ? call.Life : slot.Reader;
-        slot.Pill = Math.Max(slot.Pill, condemnedIncarnation);
+        var condemnedIncarnation = call.Life > 0 ? call.Life : slot.RegisteredIncarnation;
+        slot.PillIncarnation = Math.Max(slot.PillIncarnation, condemnedIncarnation);
         var id = world.Configuration.Fencing[device].Id;
         world.Report(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));
     }
@@ -149,9 +149,9 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
     private sealed class Slot
     {
         /// <summary>The incarnation that has registered as the reader of this slot; zero for none.</summary>
-        public ulong Reader { get; set; }
+        public ulong RegisteredIncarnation { get; set; }
 
         /// <summary>The highest incarnation that has been told to reset itself; zero for none.</summary>
-        public ulong Pill { get; set; }
+        public ulong PillIncarnation { get; set; }
     }
 }

@@ -24,23 +24,23 @@ internal sealed class PredictedState
     private readonly PredictedState? _delayedState;
 
     // The nodes whose daemons will be running.
-    private NodeSet _expectedRunning;
+    private NodeSet _expectedRunningDaemons;
 
     /// <summary>
     /// Builds the prediction from the parts of the dry run's answer. The first part has the objection, if any, and the
     /// consequences.
     /// </summary>
-    public PredictedState(World world, IReadOnlyList<Previewed> answer, bool includesDelayedSteps = false)
+    public PredictedState(World world, IReadOnlyList<Previewed> answerParts, bool includesDelayedSteps = false)
     {
         _world = world;
         _active = [.. world.Configuration.Resources.Select(each => world.Truth.Resource(each.Index).PresentOn)];
         _promoted = [.. world.Configuration.Resources.Select(each => world.Truth.Promotion(each.Index).PresentOn)];
         _untouched = [.. _active];
-        _expectedRunning = ActuallyRunning;
-        IsRefused = answer[0].Objection != "";
+        _expectedRunningDaemons = RunningDaemons;
+        IsRefused = answerParts[0].Objection != "";
         if (IsRefused) return;
-        _losesQuorum = answer[0].Consequences.Any(each => each.Kind == Consequence.Quorum);
-        foreach (var step in answer.SelectMany(part => part.Steps))
+        _losesQuorum = answerParts[0].Consequences.Any(each => each.Kind == Consequence.Quorum);
+        foreach (var step in answerParts.SelectMany(part => part.Steps))
         {
             if (world.Configuration.FindNode(step.Node) is not { } node) continue;
 
@@ -49,7 +49,7 @@ internal sealed class PredictedState
             if (!isDelayed) ApplyStep(step, node);
             else if (includesDelayedSteps)
                 ApplyStep(step with { Action = step.Action[PreviewStep.Later.Length..] }, node);
-            else _delayedState ??= new PredictedState(world, answer, includesDelayedSteps: true);
+            else _delayedState ??= new PredictedState(world, answerParts, includesDelayedSteps: true);
         }
     }
 
@@ -61,7 +61,7 @@ internal sealed class PredictedState
     /// <summary>The ending nodes that restart by themselves.</summary>
     public NodeSet RestartingNodes { get; private set; }
 
-    private NodeSet ActuallyRunning => _world.Configuration.AllNodes.Where(node => _world.Nodes[node.Index].IsRunning);
+    private NodeSet RunningDaemons => _world.Configuration.AllNodes.Where(node => _world.Nodes[node.Index].IsRunning);
 
     public bool IsUntouched(int resource, NodeId node) => (_delayedState ?? this)._untouched[resource].Contains(node);
 
@@ -70,15 +70,15 @@ internal sealed class PredictedState
     /// or after the delayed steps.
     /// </summary>
     public string? DescribeDifference() =>
-        _delayedState is { } delayed && delayed.DescribeDifference() is null ? null : DescribeOwnDifference();
+        _delayedState is { } delayed && delayed.DescribeDifference() is null ? null : DescribeDifferenceFromThisState();
 
-    private string? DescribeOwnDifference()
+    private string? DescribeDifferenceFromThisState()
     {
         var cluster = _world.Configuration;
-        if (ActuallyRunning != _expectedRunning)
-            return $"Ocf runs on {FormatNodes(ActuallyRunning)}, not on {FormatNodes(_expectedRunning)}";
+        if (RunningDaemons != _expectedRunningDaemons)
+            return $"Ocf runs on {FormatNodes(RunningDaemons)}, not on {FormatNodes(_expectedRunningDaemons)}";
         var expectsQuorum = !_losesQuorum;
-        foreach (var node in _expectedRunning & cluster.MemberNodes)
+        foreach (var node in _expectedRunningDaemons & cluster.MemberNodes)
             if (_world.Truth.Beliefs.IsQuorate(node) != expectsQuorum)
                 return $"{cluster.NameOf(node)} has {(_losesQuorum ? "kept" : "lost")} its quorum";
         foreach (var (id, index) in cluster.Resources.Select(each => (each.Id, each.Index)))
@@ -101,7 +101,7 @@ internal sealed class PredictedState
         {
             EndingNodes += node;
             if (step.Action == PreviewStep.RestartNode) RestartingNodes += node;
-            else _expectedRunning -= node;
+            else _expectedRunningDaemons -= node;
             if (step.Action is PreviewStep.Fence or PreviewStep.ResetNode)
                 for (var i = 0; i < _active.Length; i++)
                     MarkStopped(i, node);

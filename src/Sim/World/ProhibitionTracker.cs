@@ -45,10 +45,10 @@ internal sealed class ProhibitionTracker(World world)
     private NodeSet _committedStandby;
 
     // The term of the last commit if its node was alone in its view, and otherwise null.
-    private ulong? _loneTerm;
+    private ulong? _singleNodeTerm;
 
     /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
-    public bool AreInUse { get => field || world.Configuration.Tickets.Count > 0; private set; }
+    public bool HasAnyProhibition { get => field || world.Configuration.Tickets.Count > 0; private set; }
 
     public CommittedAttributes Attributes { get; } = new(world);
 
@@ -60,12 +60,12 @@ internal sealed class ProhibitionTracker(World world)
     public long? DisabledSince(ResourceGroup group)
     {
         if (!_decisions.TryGetValue((group.Id, null), out var disable)) return null;
-        if (world.Operators.ConfirmedCommands.MayTakeEffect(OperatorAction.Enable, group.Index)) return null;
+        if (world.Operators.ConfirmedCommands.IsUndoPending(OperatorAction.Enable, group.Index)) return null;
         return disable.Commit.Time;
     }
 
     /// <summary>The nodes with a committed standby that no operator has taken back since.</summary>
-    public NodeSet Standby => _committedStandby & world.Exemptions.Commands.Standby;
+    public NodeSet CommittedStandbyNodes => _committedStandby & world.Exemptions.Commands.Standby;
 
     public NodeSet BannedFromPromotion(int resource)
     {
@@ -85,32 +85,32 @@ internal sealed class ProhibitionTracker(World world)
         if (raised is ClusterEntriesChanged { IsWhole: false } changed
             && !world.Configuration.RemoteNodes.Contains(node))
             _pendingEntries = changed.Entries;
-        if (raised is not StateApplied { At: var at }) return;
-        var isNewTerm = _seenTerms.Add(at.Term);
-        var opensView = isNewTerm && at.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
+        if (raised is not StateApplied { At: var logPosition }) return;
+        var isNewTerm = _seenTerms.Add(logPosition.Term);
+        var isFirstEntryOfView = isNewTerm && logPosition.Term == world.Truth.Beliefs.ViewOf(node)?.Id.Packed;
 
         // Normally an entry is a new commit only if its position is beyond the last commit. Otherwise this node is just
         // applying what another node applied before. Two exceptions follow.
-        var isBeyondLastCommit = at.Position > LastCommit.At.Position;
+        var isBeyondLastCommit = logPosition.Position > LastCommit.At.Position;
 
         // First exception: a node that is alone applies an entry before it is on disk, and sends nothing until then. If
         // it crashes in between, a later term continues without that entry and reuses its position (see the scenario
         // a-takeover-that-a-crash-undoes-commits-nothing).
-        var undoesLoneEntry = _loneTerm is { } loneTerm && at.Term > loneTerm && !isBeyondLastCommit;
-        if (undoesLoneEntry) AbandonedCommits.OnUndone(at.Position);
+        var undoesLoneEntry = _singleNodeTerm is { } loneTerm && logPosition.Term > loneTerm && !isBeyondLastCommit;
+        if (undoesLoneEntry) AbandonedCommits.OnUndone(logPosition.Position);
 
         // Second exception: the survivor of a second recovery may not know of the first recovery. Its log then forks,
         // and continues at positions that were already used (see the scenario
         // a-second-recovery-commits-attributes-at-lower-positions).
-        var mayFork = opensView && world.Exemptions.Quorums.RecoveryCount > 1;
-        if (isBeyondLastCommit || undoesLoneEntry || mayFork)
+        var mayHaveForked = isFirstEntryOfView && world.Exemptions.Quorums.RecoveryCount > 1;
+        if (isBeyondLastCommit || undoesLoneEntry || mayHaveForked)
         {
             // A jump in the positions, forward or back, means that a recovery may have abandoned some commits.
-            var skipsPositions = at.Position > LastCommit.At.Position + 1;
-            if (skipsPositions || (mayFork && !isBeyondLastCommit)) AbandonedCommits.OnGap(at.Position);
-            LastCommit = new Commit(at, world.Simulation.Now);
+            var skipsPositions = logPosition.Position > LastCommit.At.Position + 1;
+            if (skipsPositions || (mayHaveForked && !isBeyondLastCommit)) AbandonedCommits.OnGap(logPosition.Position);
+            LastCommit = new Commit(logPosition, world.Simulation.Now);
             for (var i = 0; i < _pendingEntries.Count; i++) ApplyEntry(_pendingEntries[i], LastCommit);
-            _loneTerm = world.Truth.Beliefs.ViewOf(node)?.Nodes.Count == 1 ? at.Term : null;
+            _singleNodeTerm = world.Truth.Beliefs.ViewOf(node)?.Nodes.Count == 1 ? logPosition.Term : null;
         }
 
         _pendingEntries = [];
@@ -150,7 +150,7 @@ internal sealed class ProhibitionTracker(World world)
         // action, and is erased now. Its token stays, so that a duplicate of the request is not recorded again.
         if (!Activates(call.Action)) _receivedRequests[key] = new ActionRequest { Token = request.Token };
         var targetNode = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
-        var mayBeForbidden = Activates(call.Action) && (AreInUse || world.Configuration.Locations.Count > 0);
+        var mayBeForbidden = Activates(call.Action) && (HasAnyProhibition || world.Configuration.Locations.Count > 0);
         return new StartedAction(
             targetNode, call.Resource, call.Action, request,
             mayBeForbidden ? [.. FindViolatedProhibitions(call, targetNode, request)] : []);
@@ -174,9 +174,9 @@ internal sealed class ProhibitionTracker(World world)
         var group = cluster.Groups[cluster.FindGroupWith(id)];
         foreach (var ticket in cluster.Tickets)
         {
-            var isCovered = ticket.Resource == group.Id || ticket.Resource == id;
+            var appliesToResource = ticket.Resource == group.Id || ticket.Resource == id;
             // A ticket that arbiters lease is not granted through the log, so it is not checked here.
-            if (!isCovered || cluster.FindArbitratedTicket(ticket.Ticket) is not null) continue;
+            if (!appliesToResource || cluster.FindArbitratedTicket(ticket.Ticket) is not null) continue;
             var isKnownToCoordinator = request.Configuration?.Tickets.Any(known => known.Id == ticket.Id) == true;
             var coversAction = ticket.Role != Role.Promoted || call.Action == AgentAction.Promote;
 
@@ -187,17 +187,17 @@ internal sealed class ProhibitionTracker(World world)
                 yield return CreateProhibition($"the ticket {ticket.Ticket} is not granted", isTicket: true, revoked);
         }
         if (_decisions.TryGetValue((group.Id, null), out var disable)
-            && !commands.MayTakeEffect(OperatorAction.Enable, group.Index))
+            && !commands.IsUndoPending(OperatorAction.Enable, group.Index))
             yield return CreateProhibition($"{group.Id} is disabled", isTicket: false, disable.Commit);
         var isBanned = _decisions.TryGetValue((group.Id, targetNode), out var ban)
             && (ban.Until == 0 || !world.Truth.Lifetimes.MayHaveExpired(group.Index, ban.Until));
-        if (isBanned && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
+        if (isBanned && !commands.IsUndoPending(OperatorAction.Unmove, group.Index))
             yield return CreateProhibition($"{group.Id} is banned there", isTicket: false, ban.Commit) with
             {
                 MayBeReplaced = commands.MayEndBan(group.Index, targetNode),
             };
-        foreach (var (_, banned, nodes, commit) in _promotionBans)
-            if (call.Action == AgentAction.Promote && banned.Id == group.Id && nodes.Contains(targetNode))
+        foreach (var (_, bannedGroup, nodes, commit) in _promotionBans)
+            if (call.Action == AgentAction.Promote && bannedGroup.Id == group.Id && nodes.Contains(targetNode))
                 yield return CreateProhibition("its promotion is banned there", isTicket: false, commit);
         foreach (var location in request.Configuration?.Locations ?? [])
         {
@@ -205,7 +205,7 @@ internal sealed class ProhibitionTracker(World world)
             {
                 var coversStart =
                     location.Role is Role.Unknown or Role.Started && location.Resources.Contains(group.Id);
-                if (coversStart && Attributes.FindBan(rule, targetNode) is { } byRule) yield return byRule;
+                if (coversStart && Attributes.FindBan(rule, targetNode) is { } ruleBan) yield return ruleBan;
             }
         }
     }
@@ -236,7 +236,7 @@ internal sealed class ProhibitionTracker(World world)
         if (PromotionBan.Parse(name, value) is not { } ban) return;
         var nodes = cluster.AllNodes.Where(node => ban.BansNode(cluster.NameOf(node)));
         _promotionBans.Add((name, cluster.Groups[cluster.FindGroup(ban.Group)], nodes, commit));
-        AreInUse = true;
+        HasAnyProhibition = true;
     }
 
     /// <summary>
@@ -264,7 +264,7 @@ internal sealed class ProhibitionTracker(World world)
             var existed = _decisions.Remove((group, node), out var old);
             var isUnchanged = existed && old.Until == until;
             if (isForbidden) _decisions.Add((group, node), isUnchanged ? old : (commit, until));
-            AreInUse |= isForbidden;
+            HasAnyProhibition |= isForbidden;
         }
     }
 }

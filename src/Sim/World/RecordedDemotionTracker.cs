@@ -30,7 +30,7 @@ internal sealed class RecordedDemotionTracker(World world)
     public void RecordDemotion(int resource, NodeId node)
     {
         _demotedInStandby[(node, resource)] =
-            world.Truth.Prohibitions.Standby.Contains(node) ? world.Truth.Beliefs.ViewOf(node)?.Id : null;
+            world.Truth.Prohibitions.CommittedStandbyNodes.Contains(node) ? world.Truth.Beliefs.ViewOf(node)?.Id : null;
         world.Truth.Promotion(resource).RecordDemotion(node);
         var id = world.Configuration.Resources[resource].Id;
         _stopRequests.Remove((node, id));
@@ -62,15 +62,15 @@ internal sealed class RecordedDemotionTracker(World world)
     /// <summary>Finds the former primaries that the coordinator of this promotion meant to keep as replicas.</summary>
     public void OnPromotionBegins(StartedAction promotion)
     {
-        var role = world.Truth.Promotion(promotion.Resource);
+        var promotedRole = world.Truth.Promotion(promotion.Resource);
         var id = world.Configuration.Resources[promotion.Resource].Id;
-        foreach (var node in role.DemotedOnRecord - promotion.Node)
+        foreach (var node in promotedRole.DemotedOnRecord - promotion.Node)
         {
             if (WasStopRequired(node, promotion)) continue;
             // promotion.Order is the coordinator's request for the promotion.
             var wasStopRequested = _stopRequests.TryGetValue((node, id), out var stop)
                 && stop.View == promotion.Order.View && stop.At <= promotion.Order.At;
-            if (!wasStopRequested) role.SwitchedOver += node;
+            if (!wasStopRequested) promotedRole.SwitchedOver += node;
         }
     }
 
@@ -81,7 +81,7 @@ internal sealed class RecordedDemotionTracker(World world)
     /// </summary>
     private bool WasStopRequired(NodeId node, StartedAction promotion) =>
         _demotedInStandby.GetValueOrDefault((node, promotion.Resource)) == promotion.Order.View
-        && world.Truth.Prohibitions.Standby.Contains(node) && !MayStopBeBlocked();
+        && world.Truth.Prohibitions.CommittedStandbyNodes.Contains(node) && !MayStopBeBlocked();
 
     /// <summary>
     /// Whether some resource may be unable to stop, and so hold up a stop that must follow its own. It may be unmanaged

@@ -37,7 +37,7 @@ internal sealed class RunningCopyTracker(GroundTruth truth, ClusterConfiguration
 
     /// <summary>Whether the node runs a copy of a resource that this file lacks.</summary>
     public bool RunsDeletedResource(ClusterConfiguration file, NodeId node) => _copies.Any(each => each.Key.Node == node
-        && truth.IsActive(each.Key.Resource, node) && each.Value.Count > 0
+        && truth.IsPresent(each.Key.Resource, node) && each.Value.Count > 0
         && file.FindResource(ResourceAliases.FindCurrentId(file, cluster.Resources[each.Key.Resource].Id)) < 0);
 
     public void Start(Resource resource, NodeId node)
@@ -82,7 +82,7 @@ internal sealed class RunningCopyTracker(GroundTruth truth, ClusterConfiguration
             copies = [];
             _copies[(resource.Index, node)] = copies;
         }
-        if (!truth.IsActive(resource.Index, node)) copies.Clear();
+        if (!truth.IsPresent(resource.Index, node)) copies.Clear();
         return copies;
     }
 }

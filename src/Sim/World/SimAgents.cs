@@ -100,7 +100,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     /// </summary>
     public bool HasLatentFault =>
         _running.Exists(run => run.Fault is { Action: AgentAction.Monitor, HasTakenEffect: false })
-        || Faults.ResourcesWithLatentFault.Any(resource => _world.Truth.IsActive(resource, _node.Id)
+        || Faults.ResourcesWithLatentFault.Any(resource => _world.Truth.IsPresent(resource, _node.Id)
             && _world.Configuration.Resources[resource].Monitor > TimeSpan.Zero);
 
     /// <summary>Returns the agent of an <c>ocf:heartbeat:pgsql</c> resource; null for any other resource.</summary>
@@ -140,7 +140,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 ? new SimLiveMigration(_world, call.Resource, _node.Id, peer)
                 : null,
             Deadline = _world.Simulation.Now + call.Timeout.Ticks,
-            PreparingAgent = call.Action == AgentAction.Promote ? DatabaseAgentOf(call.Resource) : null,
+            AgentToPrepare = call.Action == AgentAction.Promote ? DatabaseAgentOf(call.Resource) : null,
             Keeper = call.Action == AgentAction.Promote ? _world.Truth.Keeper(call.Resource, _node.Id) : null,
         };
         _running.Add(run);
@@ -165,7 +165,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (occurrence.Content is not AgentRun run) return;
         if (occurrence.Code == WritesOverdueCode)
         {
-            if (occurrence.Incarnation == _node.IncarnationCount && !run.HasEnded) OnWritesOverdue(run);
+            if (occurrence.Incarnation == _node.IncarnationCount && !run.HasReplied) OnWritesOverdue(run);
             return;
         }
 
@@ -184,8 +184,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         else if (occurrence.Code == PollStartCode) ReplySuccessWhenReady(run);
         else if (occurrence.Code == KeeperAnsweredCode) OnKeeperAnswered(run, (int)occurrence.Number);
         // The rest is EndedCode. The promotion of a database first takes its extra step.
-        else if (run is { Keeper: { } keeper, DoesItsWork: true }) AwaitElection(run, keeper);
-        else if (run is { PreparingAgent: { } agent, DoesItsWork: true }) PreparePromotion(run, agent);
+        else if (run is { Keeper: { } keeper, PerformsAction: true }) AwaitElection(run, keeper);
+        else if (run is { AgentToPrepare: { } agent, PerformsAction: true }) PreparePromotion(run, agent);
         else OnEnded(run);
     }
 
@@ -221,7 +221,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         {
             foreach (var run in _running)
             {
-                if (!run.HasEffect) continue;
+                if (!run.MayTakeEffectIfInterrupted) continue;
                 var hasTakenEffect = MaybeApplyEffect(run);
                 if (!hasTakenEffect) _orphanedRuns.Add(run);
             }
@@ -256,9 +256,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         _running.Add(run);
         ScheduleWriteTimeout(run);
-        agent.PreparePromotion(() => run.HasEnded, isDone =>
+        agent.PreparePromotion(() => run.HasReplied, isDone =>
         {
-            if (isDone) run.PreparingAgent = null;
+            if (isDone) run.AgentToPrepare = null;
             var code = _world.Simulation.Now < run.Deadline ? EndedCode : TimedOutCode;
             _world.Simulation.Schedule(
                 isDone ? 0 : RetryPauseTicks, new ScheduledEvent(this, code, _node.IncarnationCount, Number: 0, run));
@@ -356,7 +356,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         var isPromoted = isRunning && ReportsPromoted(run.Call.Resource);
         var stillServesAsPrimary = _world.Truth.Promotion(run.Call.Resource).DemotedOnRecord.Contains(_node.Id);
-        if (!_world.Truth.IsActive(run.Call.Resource, _node.Id))
+        if (!_world.Truth.IsPresent(run.Call.Resource, _node.Id))
             _world.Truth.OnSeenStopped(run.Call.Resource, _node.Id);
         else if (isRunning && !isPromoted && !stillServesAsPrimary)
             _world.Truth.OnSeenUnpromoted(run.Call.Resource, _node.Id);
@@ -387,7 +387,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     /// </summary>
     private bool MaybeApplyEffect(AgentRun run)
     {
-        var hasOccurred = run.HasEffect && _random.CoinFlip();
+        var hasOccurred = run.MayTakeEffectIfInterrupted && _random.CoinFlip();
         if (hasOccurred) ApplyEffect(run);
         return hasOccurred;
     }
@@ -425,9 +425,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     }
 
     /// <summary>Returns the resource's promotion score on this node; null if it does not run.</summary>
-    private int? ScoreOf(int resource)
+    private int? GetPromotionScore(int resource)
     {
-        if (!_world.Truth.IsActive(resource, _node.Id)) return null;
+        if (!_world.Truth.IsPresent(resource, _node.Id)) return null;
         return ReportsPromoted(resource) ? ScorePromoted : ScoreUnpromoted;
     }
 
@@ -452,8 +452,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (outcome == AgentOutcome.Exited) SetAttributes(resource.Index);
         if (outcome == AgentOutcome.Exited && DatabaseAgentOf(resource.Index) is { } agent)
         {
-            agent.FinishAction(run.Call, () => run.HasEnded, () => SendReply(run, outcome, exitCode, reason));
-            if (!run.HasEnded) ScheduleWriteTimeout(run);
+            agent.FinishAction(run.Call, () => run.HasReplied, () => SendReply(run, outcome, exitCode, reason));
+            if (!run.HasReplied) ScheduleWriteTimeout(run);
             return;
         }
 
@@ -465,8 +465,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 name = name with { Scope = AttributeName.Permanent };
             var score =
                 ModelOf(resource.Index).Attributes.FirstOrDefault(each => each.Name == name.Name) is { } modelledScore
-                    ? ValueOf(modelledScore, resource.Index)
-                    : ScoreOf(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
+                    ? GetAttributeValue(modelledScore, resource.Index)
+                    : GetPromotionScore(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
 
             // If the score has changed, write it, and reply only when the write is answered.
             if (_node.Stack?.Of<IAttributes>().Find(name) != score)
@@ -495,7 +495,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             var name = new AttributeName(AttributeName.Transient, owner, attribute.Name);
             // The agent waits for the write of its own promotion score, so that is set when the action finishes.
             if (definition.IsPromotable && name == AttributeName.PromotionScore(owner, definition.Id)) continue;
-            var value = ValueOf(attribute, resource);
+            var value = GetAttributeValue(attribute, resource);
 
             // Skip a value that was already sent and has taken effect.
             if (_sentAttributes.GetValueOrDefault(name) == value && _node.Stack?.Of<IAttributes>().Find(name) == value)
@@ -510,10 +510,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         }
     }
 
-    private string? ValueOf(AgentAttribute attribute, int resource)
+    private string? GetAttributeValue(AgentAttribute attribute, int resource)
     {
         var cables = _world.Network.Cables;
-        if (!_world.Truth.IsActive(resource, _node.Id)) return attribute.Stopped;
+        if (!_world.Truth.IsPresent(resource, _node.Id)) return attribute.Stopped;
         var isPromoted = ReportsPromoted(resource);
         var isConnected = cables.HasRoute(_node.Id) && !cables.Unplugged.Contains(_node.Id);
         return attribute.GetActiveValue(isPromoted, isConnected);
@@ -521,21 +521,21 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private void SendReply(AgentRun run, AgentOutcome outcome, int exitCode, string reason)
     {
-        if (run.HasEnded) return;
-        run.HasEnded = true;
+        if (run.HasReplied) return;
+        run.HasReplied = true;
         var resource = _world.Configuration.Resources[run.Call.Resource];
         var isPromotable = resource.IsPromotable;
         var isProbe = run.Call.Action == AgentAction.Monitor && run.Call.Interval == TimeSpan.Zero;
-        var isActive = exitCode == Success
+        var reportsRunning = exitCode == Success
             || (exitCode == RunningPromoted && run.Call.Action == AgentAction.Monitor && isPromotable);
         // If a primary has already failed, a demotion that finds it not running is not another failure.
         var isKnownFailure =
             run.Call.Action == AgentAction.Demote && exitCode == NotRunning
                 && _failedResources.Contains(resource.Index);
         var isDeclined = run.Keeper is not null && exitCode == DatabaseSettings.DeclinedExitCode;
-        var isExpectedCode = isActive || isDeclined || isKnownFailure || (isProbe && exitCode == NotRunning);
+        var isExpectedCode = reportsRunning || isDeclined || isKnownFailure || (isProbe && exitCode == NotRunning);
         var isExpected = outcome == AgentOutcome.Exited && isExpectedCode;
-        _world.CoverageCounter.OnActionEnded(_node.Id, run.Call, outcome, isExpected, isActive);
+        _world.CoverageCounter.OnActionEnded(_node.Id, run.Call, outcome, isExpected, reportsRunning);
         if (!isExpected) _world.Truth.OnActionFailed(run.Call, _node.Id, outcome, exitCode);
         if (!isExpected) _failedResources.Add(resource.Index);
         else if (run.Call.Action == AgentAction.Start) _failedResources.Remove(resource.Index);
@@ -544,9 +544,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         // state. A faulty agent misleads the node if its exit code looks like a real result: an expected code, or any
         // code of a probe other than a general error.
         var isMisleading = outcome == AgentOutcome.Exited && (isExpected || (isProbe && exitCode != GeneralError));
-        if (run.DoesItsWork && run.Call.Action != AgentAction.Notify)
+        if (run.PerformsAction && run.Call.Action != AgentAction.Notify)
             _world.Truth.OnStateReported(resource.Index, _node.Id, isProbe);
-        else if (!run.DoesItsWork && isMisleading) _world.Truth.Resource(resource.Index).UnnoticedChangeOn += _node.Id;
+        else if (!run.PerformsAction && isMisleading) _world.Truth.Resource(resource.Index).UnnoticedChangeOn += _node.Id;
 
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         // The digest stands for the reply in the hash of the run.
@@ -586,20 +586,20 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         public long Deadline { get; init; }
 
         /// <summary>Whether the reply has been sent.</summary>
-        public bool HasEnded { get; set; }
+        public bool HasReplied { get; set; }
 
         /// <summary>Set for a promotion that has yet to mark the other copies of the data as outdated.</summary>
-        public SimPgsqlAgent? PreparingAgent { get; set; }
+        public SimPgsqlAgent? AgentToPrepare { get; set; }
 
         /// <summary>Set for a promotion that takes effect only through this keeper's election.</summary>
         public SimKeeper? Keeper { get; init; }
 
         /// <summary>Whether the agent really performs its action, which most faults prevent.</summary>
-        public bool DoesItsWork => Fault is null or { Kind: ResourceFaultKind.Slow or ResourceFaultKind.Partial };
+        public bool PerformsAction => Fault is null or { Kind: ResourceFaultKind.Slow or ResourceFaultKind.Partial };
 
         /// <summary>Whether the action may change the resource if it is interrupted now.</summary>
-        public bool HasEffect =>
-            DoesItsWork && PreparingAgent is null && Keeper is null && Call.Action != AgentAction.Monitor;
+        public bool MayTakeEffectIfInterrupted =>
+            PerformsAction && AgentToPrepare is null && Keeper is null && Call.Action != AgentAction.Monitor;
     }
 
     /// <summary>A client that runs a callback when its attribute write is answered.</summary>

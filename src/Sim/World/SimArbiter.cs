@@ -28,7 +28,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
     private StoredRecords _stored = new();
 
     // The real arbiter logic; null while the process is down.
-    private ArbiterHost? _host;
+    private ArbiterHost? _runningArbiter;
     private long _startedAt;
     private long _lastSyncEndsAt;
 
@@ -71,8 +71,8 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         }
 
         _pendingReplies.Add(reply);
-        _host ??= StartHost();
-        _host.OnRequest(caller, RoundTripThroughCodec(request), reply);
+        _runningArbiter ??= StartHost();
+        _runningArbiter.OnRequest(caller, RoundTripThroughCodec(request), reply);
     }
 
     /// <summary>Puts a record into the arbiter's store before its first start.</summary>
@@ -91,7 +91,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
 
     public void Crash(bool losesStore = false)
     {
-        _host = null;
+        _runningArbiter = null;
         while (_unsynced.Count > 0 && Witnesses.RandomSource.CoinFlip()) SyncNextWrite();
         _unsynced.Clear();
         if (losesStore) _stored = new StoredRecords();
@@ -111,9 +111,9 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
         reply(answer is null ? null : RoundTripThroughCodec(answer), error);
     }
 
-    void IDisk.Write(long sequence, Record record) => Persist(sequence, Encode(record), record);
+    void IDisk.Write(long sequence, Record record) => QueueWrite(sequence, Encode(record), record);
 
-    void IDisk.Delete(long sequence, RecordRange range) => Persist(sequence, StoreChange.Delete(range), record: null);
+    void IDisk.Delete(long sequence, RecordRange range) => QueueWrite(sequence, StoreChange.Delete(range), record: null);
 
     private StoreChange Encode(Record record)
     {
@@ -146,7 +146,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
             var connection = _connections[i];
             // The arbiter cannot notice that a connection has closed while it is cut off from that node.
             var isClosed = connection.IsClosed && !IsCutFrom(connection.Node);
-            if (isClosed) _host?.OnDisconnected(CallerOf(connection.Node));
+            if (isClosed) _runningArbiter?.OnDisconnected(CallerOf(connection.Node));
             if (isClosed || connection.Node == exchange.Node) _connections.RemoveAt(i);
         }
 
@@ -162,16 +162,16 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
     }
 
     /// <summary>Queues a write, and makes it durable after a random delay. Writes become durable in order.</summary>
-    private void Persist(long sequence, StoreChange change, Record? record)
+    private void QueueWrite(long sequence, StoreChange change, Record? record)
     {
-        var host = _host;
+        var arbiterAtWrite = _runningArbiter;
         var now = world.Simulation.Now;
         _unsynced.Enqueue((change, record));
         _lastSyncEndsAt = Math.Max(_lastSyncEndsAt + 1, now + Witnesses.DrawDelay(name));
         Witnesses.Schedule(_lastSyncEndsAt - now, () =>
         {
             // Drop the write if the arbiter has crashed since it began.
-            if (host != _host) return;
+            if (arbiterAtWrite != _runningArbiter) return;
             if (Witnesses.HasFault(WitnessFaultKind.CrashOnWrite, name))
             {
                 world.Report(
@@ -181,7 +181,7 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
             }
 
             SyncNextWrite();
-            host?.OnDurable(sequence);
+            arbiterAtWrite?.OnDurable(sequence);
         });
     }
 

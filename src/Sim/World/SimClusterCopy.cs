@@ -22,10 +22,10 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
 
     private readonly WitnessClient _client = new(new ComponentContext(self, cluster));
     private readonly Effects _effects = new();
-    private ViewId _view;
+    private ViewId _viewId;
     // The identity of the witness whose vote the copy claims; zero until it is known.
     private ulong _witnessIdentity;
-    private bool _isOff;
+    private bool _isSwitchedOff;
 
     // For a restored copy: the disks on which its last read found a sector of another generation. Null for a clone.
     private HashSet<string>? _occupiedDisks;
@@ -44,12 +44,12 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
         var copy = new SimClusterCopy(world, original.Context.Self, cluster);
         if (kind == ClusterCopyKind.Cloned) copy.StartAsClone(original);
         else copy.StartAsRestored(original.Of<NodeQuorum>().View?.Id.Epoch ?? 0);
-        var clone = (original.Context.Self, world.Simulation.Now);
-        if (kind == ClusterCopyKind.Cloned) world.Witnesses.Clones.Add(clone);
+        var cloneEntry = (original.Context.Self, world.Simulation.Now);
+        if (kind == ClusterCopyKind.Cloned) world.Witnesses.Clones.Add(cloneEntry);
         return () =>
         {
-            world.Witnesses.Clones.Remove(clone);
-            copy._isOff = true;
+            world.Witnesses.Clones.Remove(cloneEntry);
+            copy._isSwitchedOff = true;
             world.Witnesses.OnCopyEnded();
         };
     }
@@ -60,8 +60,8 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     {
         var stored = original.Of<WitnessClient>().StoredState;
         var quorum = original.Of<NodeQuorum>();
-        _view = quorum.View?.Id ?? default;
-        _witnessIdentity = quorum.Quorum?.InForce[0].Identity ?? 0;
+        _viewId = quorum.View?.Id ?? default;
+        _witnessIdentity = quorum.QuorumRules?.InForce[0].Identity ?? 0;
         Step(stored with { Incarnation = stored.Incarnation + 1, Entropy = Witnesses.NewIdentity() });
         ClaimVoteAlone();
     }
@@ -72,10 +72,10 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
 
         // A generation is identified by the view that founded it. Name the highest possible node as that view's
         // coordinator, so that the id differs from that of every generation of the original.
-        _view = new ViewId(epoch + EpochGaps.Restore, new NodeId(NodeSet.Capacity - 1));
-        Witnesses.CopiedGenerations.Add(_view.Packed);
+        _viewId = new ViewId(epoch + EpochGaps.Restore, new NodeId(NodeSet.Capacity - 1));
+        Witnesses.CopiedGenerations.Add(_viewId.Packed);
         var generation = new ClusterGeneration(
-            _view.Packed, Parent: 0, cluster.MemberNodes, Lost: default, GenerationRole.Founder);
+            _viewId.Packed, Parent: 0, cluster.MemberNodes, Lost: default, GenerationRole.Founder);
         Step(new Started(Incarnation: 1, Records: []) { Generation = generation, Entropy = Witnesses.NewIdentity() });
         RunViewCycle();
         var identity = new ClusterIdentity(Witnesses.NewIdentity(), Date: 0, IsOriginal: false);
@@ -85,7 +85,7 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     /// <summary>Installs a quorate view of all nodes, later a view of this node alone, and then repeats.</summary>
     private void RunViewCycle()
     {
-        if (_isOff) return;
+        if (_isSwitchedOff) return;
         Step(new QuorumDecided(InstallView(cluster.MemberNodes), Quorate: true));
         Witnesses.Schedule(TimeWithAllNodes.Ticks, ClaimVoteAlone);
         Witnesses.Schedule((TimeWithAllNodes + TimeAlone).Ticks, RunViewCycle);
@@ -93,7 +93,7 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
 
     private void ClaimVoteAlone()
     {
-        var previousView = _view;
+        var previousView = _viewId;
         var view = InstallView(NodeSet.Of(self));
         if (_witnessIdentity != 0) Step(new VoteWanted(view.Id, [_witnessIdentity], previousView, view.Nodes));
     }
@@ -101,9 +101,9 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     /// <summary>Tells the witness client of a new view of these nodes, and that they all reach each other.</summary>
     private View InstallView(NodeSet nodes)
     {
-        _view = new ViewId(_view.Epoch + 1, self);
+        _viewId = new ViewId(_viewId.Epoch + 1, self);
         var view = new View(
-            _view,
+            _viewId,
             [.. nodes.Select(node => new Member(node, Incarnation: 1, Born: 1))],
             LastSeen: [],
             ProtocolLevel.Newest);
@@ -117,7 +117,7 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     /// <summary>Passes an event to the witness client, and carries out its timers and its calls to witnesses.</summary>
     private void Step(Event @event)
     {
-        if (_isOff) return;
+        if (_isSwitchedOff) return;
         _client.Step(new Input(new Instant(world.Simulation.Now), self, @event), _effects);
         for (var i = 0; i < _effects.Count; i++)
         {
@@ -133,19 +133,19 @@ internal sealed class SimClusterCopy(World world, NodeId self, ClusterConfigurat
     private void ServeCall(WitnessCall call)
     {
         const string timeoutReason = "no answer in time";
-        if (_isOff) return;
+        if (_isSwitchedOff) return;
         switch (call)
         {
-            case ArbiterCall { Arbiter.Host: var host } typedCall when IsReachable(host):
+            case ArbiterCall { Arbiter.Host: var host } specificCall when IsReachable(host):
                 Witnesses.GetArbiter(host).Receive(
-                    new ArbiterCaller(cluster.Name, self), typedCall.Request,
+                    new ArbiterCaller(cluster.Name, self), specificCall.Request,
                     (answer, why) => SendReply(new ArbiterReply(call.Id, answer, why)));
                 break;
             case ArbiterCall:
                 SendReply(new ArbiterReply(call.Id, Answer: null, timeoutReason));
                 break;
-            case QuorumDiskCall { Device: var path } typedCall:
-                SendReply(IsReachable(path) ? CallQuorumDisk(typedCall) : new QuorumDiskReply(
+            case QuorumDiskCall { Device: var path } specificCall:
+                SendReply(IsReachable(path) ? CallQuorumDisk(specificCall) : new QuorumDiskReply(
                     call.Id, Identity: 0, Sectors: [], timeoutReason));
                 break;
             default:

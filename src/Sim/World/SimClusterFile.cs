@@ -153,11 +153,11 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
         // Agreed.IsNew tells the daemon that it has just learned of the revision. The flag stays set in 'next' only
         // while the daemon receives it below. It is cleared afterwards, so that a later start treats the revision as
         // one that it found on its disk.
-        var settledRevision = next with { Agreed = next.Agreed with { IsNew = false } };
-        ((SimFile)install.File).OnApplied?.Invoke(settledRevision);
+        var revisionWithoutNewFlag = next with { Agreed = next.Agreed with { IsNew = false } };
+        ((SimFile)install.File).OnApplied?.Invoke(revisionWithoutNewFlag);
         world.Report(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
         world.Truth.ChangedAspects |= Aspect.Scenario;
-        var previous = node.Program.StaleFileOnDisk ?? node.Program.File;
+        var fileOnDisk = node.Program.StaleFileOnDisk ?? node.Program.File;
         node.Program.File = next;
         node.Keys.InUse = install.File.KeyFiles;
         node.FenceAgents.PersistAgentScopes();
@@ -175,8 +175,8 @@ internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, 
             node.StartDaemon();
         }
 
-        node.Program.File = node.Program.File with { Agreed = settledRevision.Agreed };
-        if (install.MayWriteLater && node.Disk.Error != "") SetStaleFileOnDisk(previous);
+        node.Program.File = node.Program.File with { Agreed = revisionWithoutNewFlag.Agreed };
+        if (install.MayWriteLater && node.Disk.Error != "") SetStaleFileOnDisk(fileOnDisk);
     }
 
     /// <summary>

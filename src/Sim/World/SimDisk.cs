@@ -36,8 +36,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
     // The writes that wait for a sync, and those that the disk has acknowledged although they are not durable. The
     // cache is used only under the fault LoseSync.
-    private readonly Queue<Pending> _pending = new();
-    private readonly Queue<Pending> _cache = new();
+    private readonly Queue<Pending> _pendingWrites = new();
+    private readonly Queue<Pending> _volatileCache = new();
     private readonly WireWriter _writer = new();
 
     // For each start of the daemon: its incarnation, and which disk it had, identified by the ReplacementCount.
@@ -58,7 +58,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
 
     // As in the real store, one slow sync covers all writes that waited for it. Otherwise a backlog would grow without
     // bound. Attempt is the _syncGeneration of that sync. Left is the number of its writes that have yet to complete.
-    private (int Attempt, int Left) _batch;
+    private (int Attempt, int Left) _slowSyncBatch;
 
     // Incremented to cancel the scheduled drains of the cache.
     private int _cacheGeneration;
@@ -109,13 +109,13 @@ internal sealed class SimDisk : IDisk, IWorldPart
     /// Chooses the state that the next crash leaves, as a number below <see cref="CrashStateCount"/>: twice the number
     /// of pending writes that survive, plus one if the next write is torn. Null leaves that to chance.
     /// </summary>
-    public int? PlannedState { get; set; }
+    public int? PlannedCrashState { get; set; }
 
     /// <summary>
     /// How many states a crash could leave now. Any prefix of the pending writes may survive, and the write after that
     /// prefix is either torn or absent.
     /// </summary>
-    public int CrashStateCount => 2 * _pending.Count + 1;
+    public int CrashStateCount => 2 * _pendingWrites.Count + 1;
 
     /// <summary>How often the disk has been replaced or rolled back.</summary>
     public int ReplacementCount { get; private set; }
@@ -143,7 +143,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         if (occurrence.Code == CacheDrainedCode)
         {
-            if (occurrence.Incarnation == _cacheGeneration && _cache.TryDequeue(out var cachedWrite))
+            if (occurrence.Incarnation == _cacheGeneration && _volatileCache.TryDequeue(out var cachedWrite))
                 _image.Append(cachedWrite.Change);
             return;
         }
@@ -151,7 +151,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         if (occurrence.Incarnation != _syncGeneration) return;
 
         // The sync has ended. It fails if the disk is broken, or has no space for the write.
-        if (_fault is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pending.Peek().Change.Length))
+        if (_fault is DiskFaultKind.Full or DiskFaultKind.Eio || !Space.TrySpend(_pendingWrites.Peek().Change.Length))
         {
             // _isSyncing stays true, so no further write is confirmed in this incarnation.
             _node.Schedule(delay: 0, NodeInput.StoreFailed, number: 0, $"ends itself: the store failed: {Error}");
@@ -159,7 +159,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         }
 
         _isSyncing = false;
-        var write = _pending.Dequeue();
+        var write = _pendingWrites.Dequeue();
         _waitingBytes -= write.Change.Length;
         CompleteWrite(write);
         _node.Schedule(delay: 0, NodeInput.Durable, write.Sequence);
@@ -189,7 +189,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _fault = kind;
         _drainDelay = duration;
         Latency = kind == DiskFaultKind.Slow ? duration : _world.Options.DiskLatency;
-        if (kind != DiskFaultKind.LoseSync) DrainCache(_cache.Count);
+        if (kind != DiskFaultKind.LoseSync) DrainCache(_volatileCache.Count);
         _syncGeneration++;
         _isSyncing = false;
         Space.SetFault(kind, duration);
@@ -230,8 +230,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         _syncGeneration++;
         _isSyncing = false;
-        DrainCache(_cache.Count);
-        while (_pending.TryDequeue(out var pending)) _image.Append(pending.Change);
+        DrainCache(_volatileCache.Count);
+        while (_pendingWrites.TryDequeue(out var pending)) _image.Append(pending.Change);
         _waitingBytes = 0;
     }
 
@@ -243,20 +243,20 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _syncGeneration++;
         _isSyncing = false;
         // See PlannedState for the encoding. If it is null, so are the remainder and the quotient.
-        var isTorn = _fault == DiskFaultKind.Torn || PlannedState % 2 == 1;
-        var plannedKeptWrites = PlannedState / 2;
-        var keptWrites = plannedKeptWrites ?? _random.Below(_pending.Count + 1);
-        for (var i = 0; i < keptWrites; i++) CompleteWrite(_pending.Dequeue());
-        if (isTorn && _pending.TryDequeue(out var torn)) _image.AppendTorn(torn.Change);
-        _pending.Clear();
+        var isTorn = _fault == DiskFaultKind.Torn || PlannedCrashState % 2 == 1;
+        var plannedKeptWrites = PlannedCrashState / 2;
+        var keptWrites = plannedKeptWrites ?? _random.Below(_pendingWrites.Count + 1);
+        for (var i = 0; i < keptWrites; i++) CompleteWrite(_pendingWrites.Dequeue());
+        if (isTorn && _pendingWrites.TryDequeue(out var torn)) _image.AppendTorn(torn.Change);
+        _pendingWrites.Clear();
         _waitingBytes = 0;
-        PlannedState = null;
+        PlannedCrashState = null;
     }
 
     /// <summary>Handles a loss of power: only a random prefix of the unsynced cache survives.</summary>
     public void OnPowerLost()
     {
-        if (_cache.Count > 0) DrainCache(_faultRandom.Below(_cache.Count + 1));
+        if (_volatileCache.Count > 0) DrainCache(_faultRandom.Below(_volatileCache.Count + 1));
     }
 
     /// <summary>Reads the records that the next incarnation finds.</summary>
@@ -267,7 +267,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private void EnqueueWrite(long sequence, in StoreChange change)
     {
         WriteCount++;
-        _pending.Enqueue(new Pending(sequence, change));
+        _pendingWrites.Enqueue(new Pending(sequence, change));
         var crossesLimit = _waitingBytes <= MaxWaitingBytes && _waitingBytes + change.Length > MaxWaitingBytes;
         if (crossesLimit)
             _node.Schedule(
@@ -283,7 +283,7 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         if (_fault == DiskFaultKind.LoseSync)
         {
-            _cache.Enqueue(write);
+            _volatileCache.Enqueue(write);
             if (_drainDelay != SpanDistribution.Zero)
                 _world.Simulation.Schedule(
                     _faultRandom.Draw(_drainDelay), new ScheduledEvent(this, CacheDrainedCode, _cacheGeneration));
@@ -310,24 +310,24 @@ internal sealed class SimDisk : IDisk, IWorldPart
         _cacheGeneration++;
         for (; writesToPersist > 0; writesToPersist--)
         {
-            var pending = _cache.Dequeue();
+            var pending = _volatileCache.Dequeue();
             _image.Append(pending.Change);
         }
 
-        _cache.Clear();
+        _volatileCache.Clear();
     }
 
     private void StartNextSync()
     {
-        if (_isSyncing || IsStalled || _pending.Count == 0) return;
+        if (_isSyncing || IsStalled || _pendingWrites.Count == 0) return;
         _isSyncing = true;
         // A write that the last sync covers completes without a further delay.
-        var isCovered = _batch.Attempt == _syncGeneration && _batch.Left > 0;
-        var newBatchSize = _fault == DiskFaultKind.Slow ? _pending.Count : 1;
-        var remaining = isCovered ? _batch.Left : newBatchSize;
-        _batch = (_syncGeneration, remaining - 1);
+        var isCoveredByLastSync = _slowSyncBatch.Attempt == _syncGeneration && _slowSyncBatch.Left > 0;
+        var newBatchSize = _fault == DiskFaultKind.Slow ? _pendingWrites.Count : 1;
+        var remaining = isCoveredByLastSync ? _slowSyncBatch.Left : newBatchSize;
+        _slowSyncBatch = (_syncGeneration, remaining - 1);
         _world.Simulation
-            .Schedule(isCovered ? 0 : _random.Draw(Latency), new ScheduledEvent(this, SyncedCode, _syncGeneration));
+            .Schedule(isCoveredByLastSync ? 0 : _random.Draw(Latency), new ScheduledEvent(this, SyncedCode, _syncGeneration));
     }
 
     private readonly record struct Pending(long Sequence, StoreChange Change);

@@ -30,14 +30,14 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
 
     // The agents that the node has stored on its disk as fencing storage. Disk identifies that disk by its
     // ReplacementCount.
-    private (int Disk, string[] Agents) _remembered = (0, []);
+    private (int Disk, string[] Agents) _storedUnfencingAgents = (0, []);
     private RandomSource? _random;
 
     // How long agents have hung since the last ConsumeDelay. Hangs overlap, so this is the longest one.
     private long _hangTicks;
 
     // How many retries have been scheduled in this process, which determines the delay of the next.
-    private long _retries;
+    private long _retryCount;
 
     public NodeId? Owner => node.Id;
 
@@ -47,7 +47,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     /// </summary>
     public ClusterConfiguration ApplyAgentScopes(ClusterConfiguration file, ClusterConfiguration? running)
     {
-        var scoped = AgentScopes.ApplyScopes(AsWritten(file), running, device => AgentScopes.ApplyRememberedUnfencing(
+        var scoped = AgentScopes.ApplyScopes(RemoveScopeAnnotations(file), running, device => AgentScopes.ApplyRememberedUnfencing(
             GetAbilities(device, acceptsCachedFailure: true),
             IsRememberedAsUnfencing(device),
             _reportedByPeers.Contains(device.Agent)));
@@ -64,7 +64,7 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     {
         _reportedByPeers.Clear();
         if (node.Disk.Error == "")
-            _remembered = (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Program.File)]);
+            _storedUnfencingAgents = (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Program.File)]);
     }
 
     /// <summary>
@@ -77,10 +77,10 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     public void HandleEvent(in ScheduledEvent occurrence)
     {
         if (occurrence.Incarnation != node.IncarnationCount) return;
-        var assumedDevices = node.Program.File.Fencing
+        var assumedPowerSwitches = node.Program.File.Fencing
             .Where(device => AgentScopes.IsAssumedPowerSwitch(device) && _failedAgents.Contains(device.Agent));
         if (node.IsRunning && !node.IsFrozen
-            && assumedDevices.Any(device => GetAbilities(device, acceptsCachedFailure: false).Unfences))
+            && assumedPowerSwitches.Any(device => GetAbilities(device, acceptsCachedFailure: false).Unfences))
         {
             node.StopDaemon("starts again, because a fence agent now asks for unfencing");
             node.StartDaemon();
@@ -119,20 +119,20 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     {
         _metaData.Clear();
         _failedAgents.Clear();
-        _retries = 0;
+        _retryCount = 0;
     }
 
     /// <summary>Whether the stored list names the device's agent. The list is lost when the disk is replaced.</summary>
     private bool IsRememberedAsUnfencing(FencingDevice device) =>
-        _remembered.Disk == node.Disk.ReplacementCount && _remembered.Agents.Contains(device.Agent);
+        _storedUnfencingAgents.Disk == node.Disk.ReplacementCount && _storedUnfencingAgents.Agents.Contains(device.Agent);
 
-    private long NextRetryDelay() => AgentScopes.GetRetryDelay(node.Program.File, _retries++).Ticks;
+    private long NextRetryDelay() => AgentScopes.GetRetryDelay(node.Program.File, _retryCount++).Ticks;
 
     /// <summary>
     /// Returns the file as an operator wrote it. The simulator's version is annotated with what the devices really
     /// fence, which the node must find out by itself.
     /// </summary>
-    private static ClusterConfiguration AsWritten(ClusterConfiguration file)
+    private static ClusterConfiguration RemoveScopeAnnotations(ClusterConfiguration file)
     {
         if (!file.Fencing.Any(device => device.ScopeSource == ScopeOrigin.MetaData)) return file;
         return file with

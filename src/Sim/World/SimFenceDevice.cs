@@ -35,12 +35,12 @@ internal sealed class SimFenceDevice : IWorldPart
 
     // The nodes whose power or storage this device has cut, and the nodes for which it has reported a cut.
     private NodeSet _cutNodes;
-    private NodeSet _reportedCut;
+    private NodeSet _nodesReportedCut;
 
     // A disk with SCSI reservations admits only registered nodes, so all its targets start as cut. But the reservation
     // exists only once the first node has registered, and until then all nodes can write. This field holds the targets
     // until that first registration, and is empty afterwards.
-    private NodeSet _unreserved;
+    private NodeSet _targetsAwaitingReservation;
 
     public SimFenceDevice(World world, int index)
     {
@@ -50,7 +50,7 @@ internal sealed class SimFenceDevice : IWorldPart
         _pillDisk = new PoisonPillDisk(world, index, _random);
         if (world.Configuration.Fencing[index] is { Agent: SimulatedCluster.UnfencingAgent } device)
         {
-            _unreserved = device.Targets;
+            _targetsAwaitingReservation = device.Targets;
             _cutNodes = device.Targets;
         }
     }
@@ -76,9 +76,9 @@ internal sealed class SimFenceDevice : IWorldPart
     /// <summary>The scenario's timing and failure rate for this device; null if it gives none.</summary>
     private DeviceModel? Model => _index < _world.Options.Devices.Count ? _world.Options.Devices[_index] : null;
 
-    public void Add(DeviceFault fault) => _faults.Add(fault);
+    public void AddFault(DeviceFault fault) => _faults.Add(fault);
 
-    public void Remove(DeviceFault fault) => _faults.Remove(fault);
+    public void RemoveFault(DeviceFault fault) => _faults.Remove(fault);
 
     /// <summary>Whether the node's watchdog driver has a lasting error, that is, one without a limited count.</summary>
     public bool HasBrokenDriver(NodeId node) =>
@@ -151,12 +151,12 @@ internal sealed class SimFenceDevice : IWorldPart
     {
         if (LeavesPower) return;
         _cutNodes -= node;
-        _reportedCut -= node;
+        _nodesReportedCut -= node;
     }
 
     public bool HasCut(NodeId node) => _cutNodes.Contains(node);
 
-    public bool HasReportedCut(NodeId node) => _reportedCut.Contains(node);
+    public bool HasReportedCut(NodeId node) => _nodesReportedCut.Contains(node);
 
     public void HandleEvent(in ScheduledEvent occurrence)
     {
@@ -336,7 +336,7 @@ internal sealed class SimFenceDevice : IWorldPart
     {
         if (LeavesPower)
         {
-            ChangeStorage(session, target.Id);
+            ChangeStorageAccess(session, target.Id);
             return;
         }
 
@@ -358,7 +358,7 @@ internal sealed class SimFenceDevice : IWorldPart
     }
 
     /// <summary>Revokes or restores the target's access to the storage.</summary>
-    private void ChangeStorage(FenceSession session, NodeId target)
+    private void ChangeStorageAccess(FenceSession session, NodeId target)
     {
         var hadAccess = !HasCut(target);
         if (session.Call.Action == PowerAction.Off) _cutNodes += target;
@@ -367,8 +367,8 @@ internal sealed class SimFenceDevice : IWorldPart
         if (hasAccess == hadAccess) return;
         _world.Truth.OnStorageAccessChanged(target, _index, !hadAccess);
         // The first change creates the reservation, which locks out all other nodes that have not registered.
-        foreach (var other in _unreserved - target) _world.Truth.RefreshStoragePaths(other);
-        _unreserved = NodeSet.Empty;
+        foreach (var other in _targetsAwaitingReservation - target) _world.Truth.RefreshStoragePaths(other);
+        _targetsAwaitingReservation = NodeSet.Empty;
         var cutKind = target == session.Call.Target ? FencingKind.Cut : FencingKind.CutInstead;
         var kind = hadAccess ? cutKind : FencingKind.Restored;
         RecordFencing(session, kind, target, hadAccess ? PowerOutcome.Off : PowerOutcome.On);
@@ -416,7 +416,7 @@ internal sealed class SimFenceDevice : IWorldPart
             if (outcome == PowerOutcome.Off)
             {
                 // With two power supplies, the node counts as off only once both are reported off.
-                _reportedCut += session.Call.Target;
+                _nodesReportedCut += session.Call.Target;
                 if (!LeavesPower && !_world.FenceDevices.AreSuppliesReportedCut(session.Call.Target)) return;
             }
 

@@ -46,8 +46,8 @@ internal sealed record FileRecipe(
         if (!isFencedPair) return withoutTwoNode;
         var membersWithZoneOrOtherVotes =
             withoutTwoNode.MemberNodes.Where(node => withoutTwoNode.Nodes[node.Index] is not { Votes: 1, Zone: "" });
-        var isPair = membersWithZoneOrOtherVotes.IsEmpty && withoutTwoNode.Fencing.All(device => device.IsShared);
-        return isPair ? (change with { IsTwoNode = true }).AppliedTo(Edited) : withoutTwoNode;
+        var qualifiesForTwoNode = membersWithZoneOrOtherVotes.IsEmpty && withoutTwoNode.Fencing.All(device => device.IsShared);
+        return qualifiesForTwoNode ? (change with { IsTwoNode = true }).AppliedTo(Edited) : withoutTwoNode;
     }
 
     /// <summary>Returns the recipe after a command has added the node.</summary>

@@ -94,5 +94,5 @@ internal sealed class SimInstallation(World world, NodeId node) : INetwork
     }
 
     private Message AsDecodedByThisRelease(Message message) =>
-        RunningLevels == LevelRange.Ours ? message : world.Network.AsReadBy(RunningLevels, message);
+        RunningLevels == LevelRange.Ours ? message : world.Network.DecodeAsOlderRelease(RunningLevels, message);
 }

@@ -15,7 +15,7 @@ namespace Ocf.Sim;
 /// database's entry in the replicated state, which names the elected primary and the current procedure, such as a
 /// restore.
 /// </remarks>
-internal sealed class SimKeeper(World world, SimReplication replication, NodeId id, int resource, RandomSource random)
+internal sealed class SimKeeper(World world, SimReplication replication, NodeId nodeId, int resource, RandomSource random)
     : IWorldPart
 {
     private const int PollMs = 250;
@@ -28,7 +28,7 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     private static readonly TimeSpan ArchiveCheckTime = TimeSpan.FromSeconds(1);
 
-    private readonly ElectionStallDetector _election = new();
+    private readonly ElectionStallDetector _electionStallDetector = new();
     private SimKeeperConnection? _connection;
 
     // The step that is executed at the next wake-up, and the record on which it was decided.
@@ -39,7 +39,7 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     private Action<int>? _onPromoted;
 
     // When the promotion was requested or, once it is done, when the server became the primary.
-    private Instant _promotionStageAt;
+    private Instant _promotionRequestedOrDoneAt;
 
     // When the copy's report was last published.
     private Instant _publishedAt;
@@ -64,14 +64,14 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     private bool _isForced;
 
     // The procedure's round as last seen, a number that identifies the procedure and its stage; zero for none.
-    private ulong _round;
+    private ulong _procedureRound;
 
-    public SimNode Node => world.Nodes[id.Index];
+    public SimNode Node => world.Nodes[nodeId.Index];
 
     /// <summary>Null while the instance does not run.</summary>
     public DatabaseSettings? Settings { get; private set; }
 
-    public NodeSet Members => world.Truth.Beliefs.ViewOf(id)?.Nodes ?? NodeSet.Of(id);
+    public NodeSet Members => world.Truth.Beliefs.ViewOf(nodeId)?.Nodes ?? NodeSet.Of(nodeId);
 
     /// <summary>
     /// Whether the start action must keep waiting. It ends once the cluster has a current report of the copy, or after
@@ -83,16 +83,16 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     public DatabaseProcedure? Procedure => _connection?.State?.Record.Procedure;
 
-    private SimPostgresServer Server => replication.Servers[id.Index];
+    private SimPostgresServer Server => replication.Servers[nodeId.Index];
 
     /// <summary>MODEL: a primary never finds another database in the archive, but the check takes some time.</summary>
-    private bool HasCheckedArchive => Server.IsPrimary && Node.Now - _promotionStageAt > ArchiveCheckTime;
+    private bool HasCheckedArchive => Server.IsPrimary && Node.Now - _promotionRequestedOrDoneAt > ArchiveCheckTime;
 
     private Resource Definition => world.Configuration.Resources[resource];
 
     /// <summary>Whether the rules would let this copy be promoted, given the nodes on which an instance runs.</summary>
     public bool IsEligible(NodeSet running) => Settings is { } settings && _connection?.State is { } state
-        && Succession.GetPromotionScore(state, settings.GetAllowedNodes(Node.Program.File), running & Members, id) >= 0;
+        && Succession.GetPromotionScore(state, settings.GetAllowedNodes(Node.Program.File), running & Members, nodeId) >= 0;
 
     public void Start()
     {
@@ -112,7 +112,7 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         if (_pendingStep is CopyStep.Promote or CopyStep.Resume && random.CoinFlip()) Promote(_pendingStep);
         StopServer(isClean);
         Server.Worker.ClearMemory();
-        if (isClean && _connection?.State?.ReportOf(id) is { } lastReport)
+        if (isClean && _connection?.State?.ReportOf(nodeId) is { } lastReport)
             _connection.TryPublish(lastReport.AfterStop());
         _connection?.Close();
         Settings = null;
@@ -132,7 +132,7 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         else
         {
             _promotionId = replication.NextId();
-            _promotionStageAt = Node.Now;
+            _promotionRequestedOrDoneAt = Node.Now;
         }
         Wake();
     }
@@ -196,8 +196,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         if (input.State is not null && input.State.Revision != _revisionBeforeCommit) _isCommitting = false;
         PublishReport(input);
         TrackProcedureStage();
-        var step = world.Options.CopyRules(_election.Observe(input));
-        if (step is CopyStep.Commit { Record: var next } && input.State is { } state) Commit(state, next);
+        var step = world.Options.CopyRules(_electionStallDetector.Observe(input));
+        if (step is CopyStep.Commit { Record: var next } && input.State is { } state) CommitRecord(state, next);
         if (step is CopyStep.Wait && input.State is not null && !_isCommitting && Server.IsWriting)
             MarkLaggedWritesSafe(settings);
         // A commit has been sent above and a wait needs no action, so neither becomes the pending step.
@@ -215,10 +215,10 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
         {
             var mustStopPrimary =
                 Server.IsPrimary && procedure.Stage is DatabaseStage.Switching or DatabaseStage.Stopping;
-            if (procedure.Round != _round || mustStopPrimary) replication.OnProcedureStageSeen(procedure);
+            if (procedure.Round != _procedureRound || mustStopPrimary) replication.OnProcedureStageSeen(procedure);
         }
 
-        _round = Procedure?.Round ?? 0;
+        _procedureRound = Procedure?.Round ?? 0;
     }
 
     /// <summary>Returns the time until the next poll, or else the time that the step takes.</summary>
@@ -234,9 +234,9 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     };
 
     private CopyInput BuildInput(DatabaseSettings settings) => new(
-        settings, id, settings.GetAllowedNodes(Node.Program.File), Members, _connection?.State, Server.BuildReport(),
+        settings, nodeId, settings.GetAllowedNodes(Node.Program.File), Members, _connection?.State, Server.BuildReport(),
         Server.Details with { KillCount = _killCount, OwnsArchive = HasCheckedArchive }, _promotionId,
-        Node.Now - _promotionStageAt)
+        Node.Now - _promotionRequestedOrDoneAt)
     {
         PromotionTimeout = Definition.StartTimeout,
         WallClockMicroseconds = world.Simulation.Now / TimeSpan.TicksPerMicrosecond,
@@ -254,19 +254,19 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
         // Progress alone is published once enough time has passed. In a quiet cluster, pretend that none has.
         var timeSincePublished = isQuiet ? TimeSpan.Zero : Node.Now - _publishedAt;
-        var isNew = report.NeedsPublishing(input.State?.ReportOf(id), timeSincePublished);
-        if (isNew && _connection?.TryPublish(report) == true) _publishedAt = Node.Now;
+        var needsPublishing = report.NeedsPublishing(input.State?.ReportOf(nodeId), timeSincePublished);
+        if (needsPublishing && _connection?.TryPublish(report) == true) _publishedAt = Node.Now;
         // The cluster has the current report of a server that has finished starting, so the start action may end.
-        if (!isNew && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
+        if (!needsPublishing && report.Copy.Server != ServerState.Starting) _startEndsAtMs = 0;
     }
 
-    private void Commit(DatabaseState state, DatabaseRecord next)
+    private void CommitRecord(DatabaseState state, DatabaseRecord next)
     {
         if (_connection?.TryCommit(next, state.Revision) != true) return;
         _isCommitting = true;
         _revisionBeforeCommit = state.Revision;
         if (next.Procedure?.Stage != state.Record.Procedure?.Stage) replication.OnProcedureAdvancing();
-        _isForced = state.Record.Forced == id;
+        _isForced = state.Record.Forced == nodeId;
     }
 
     /// <summary>
@@ -289,7 +289,7 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
                 CreateDatabase();
                 break;
             case CopyStep.Start:
-                Server.Start(_round);
+                Server.Start(_procedureRound);
                 break;
             case CopyStep.Stop:
                 StopServer(isClean: true);
@@ -431,16 +431,16 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     {
         if (step is CopyStep.Promote(var timeline, var rule))
         {
-            replication.Writes.OnPromoted(id, Server.Promote(timeline, rule), _isForced);
+            replication.Writes.OnPromoted(nodeId, Server.Promote(timeline, rule), _isForced);
             Report($"begins timeline {timeline}, and {Describe(rule)}");
         }
         else if (step is CopyStep.Resume resume)
         {
-            replication.Writes.OnPromoted(id, Server.Resume(resume.Rule), isForced: false);
+            replication.Writes.OnPromoted(nodeId, Server.Resume(resume.Rule), isForced: false);
             Report($"resumes its timeline, and {Describe(resume.Rule)}");
         }
 
-        _promotionStageAt = Node.Now;
+        _promotionRequestedOrDoneAt = Node.Now;
         var wasAbandoned = _promotionId == 0;
         if (wasAbandoned)
         {
@@ -448,7 +448,7 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
             return;
         }
 
-        world.Truth.OnPromoted(resource, id);
+        world.Truth.OnPromoted(resource, nodeId);
         CompletePromotion(AgentVerdict.Success);
     }
 
@@ -496,5 +496,5 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     private string NameOf(NodeId node) => world.Configuration.NameOf(node);
 
-    private void Report(string text) => world.Report(id, new Told("database", $"{Definition.Id} {text}"));
+    private void Report(string text) => world.Report(nodeId, new Told("database", $"{Definition.Id} {text}"));
 }

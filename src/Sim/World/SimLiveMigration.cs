@@ -13,7 +13,7 @@ internal sealed class SimLiveMigration(World world, int resource, NodeId source,
     /// <summary>
     /// Whether the resource still runs at the source, and the target is reachable and has not lost its power.
     /// </summary>
-    public bool CanComplete => world.Truth.IsActive(resource, source)
+    public bool CanComplete => world.Truth.IsPresent(resource, source)
         && world.Nodes[target.Index] is { HasBooted: true } targetNode
         && targetNode.PowerGeneration == _targetPowerGeneration
         && world.Network.AreConnected(source, target);

@@ -72,9 +72,9 @@ internal sealed class SimNetwork
 
     public void Send(NodeId from, NodeSet to, Message message)
     {
-        ref var last = ref _lastEncodedBySender[from.Index];
-        if (!ReferenceEquals(last.Original, message)) last = Encode(_world.Nodes[from.Index].Program.Level, message);
-        foreach (var receiver in to) Send(from, receiver, last);
+        ref var lastEncoded = ref _lastEncodedBySender[from.Index];
+        if (!ReferenceEquals(lastEncoded.Original, message)) lastEncoded = Encode(_world.Nodes[from.Index].Program.Level, message);
+        foreach (var receiver in to) Send(from, receiver, lastEncoded);
     }
 
     /// <summary>
@@ -97,7 +97,7 @@ internal sealed class SimNetwork
     /// Returns a message as an older release decodes it, without the fields that it does not know. A message type that
     /// it does not know must never be sent to it.
     /// </summary>
-    public Message AsReadBy(LevelRange program, Message message)
+    public Message DecodeAsOlderRelease(LevelRange program, Message message)
     {
         EncodeToWriter(program.Newest, message);
         return DecodeFromWriter(message);
@@ -121,11 +121,11 @@ internal sealed class SimNetwork
     public bool HasGoodLinks(NodeId node)
     {
         var badPeers = PeersOnBadLinks(node);
-        var running = NodeSet.Of(node);
+        var runningNeighbours = NodeSet.Of(node);
         foreach (var other in _world.Configuration.AllNodes)
             if (_world.Nodes[other.Index].IsHealthy && (IsLinkHealthy(node, other) || badPeers.Contains(other)))
-                running += other;
-        if (!VoteMajority.IsHeldBy(running - badPeers, _world.Configuration)) return false;
+                runningNeighbours += other;
+        if (!VoteMajority.IsHeldBy(runningNeighbours - badPeers, _world.Configuration)) return false;
         foreach (var other in badPeers)
             if (!AreConnected(node, other) || CountPoorLinks(other, node) <= badPeers.Count)
                 return false;

@@ -22,11 +22,11 @@ internal sealed class SimNode : IWorldPart, IClock
     private readonly SimBootNotes _bootNotes = new();
 
     // How often the daemon has left the cluster with all resources stopped, which counts like a boot.
-    private int _departures;
+    private int _cleanDepartureCount;
 
     // If peers have refused the last incarnation, this is the higher incarnation number that they remember for this
     // node. The next incarnation must exceed it. Otherwise zero.
-    private ulong _refusedUpTo;
+    private ulong _incarnationKnownToPeers;
 
     // Whether a start of the daemon is scheduled.
     private bool _isRestarting;
@@ -92,7 +92,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public int PowerGeneration { get; private set; }
 
     /// <summary>A counter that grows whenever everything that ran on the machine is certain to have ended.</summary>
-    public int BootCount => PowerGeneration + _departures;
+    public int BootCount => PowerGeneration + _cleanDepartureCount;
 
     /// <summary>
     /// Whether the daemon runs with a resource manager, and so has a status. A test may build a stack without one.
@@ -145,7 +145,7 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>
     /// Set when the daemon has said goodbye to the cluster. It ends once it has handled the current input.
     /// </summary>
-    public bool HasLeft { get; set; }
+    public bool IsAboutToExit { get; set; }
 
     /// <summary>How the daemon's last departure was meant to end, such as by detaching or restarting.</summary>
     public Departing? Departure { get; set; }
@@ -255,17 +255,17 @@ internal sealed class SimNode : IWorldPart, IClock
         var stack = _world.BuildStack(Id);
         var host = new NodeHost(Id, stack, ports, _world)
         {
-            Speaks = Program.OnDaemonStarting(), Evidence = Program.Evidence, IncarnationKnownToPeers = _refusedUpTo,
+            Speaks = Program.OnDaemonStarting(), Evidence = Program.Evidence, IncarnationKnownToPeers = _incarnationKnownToPeers,
 
             // Derived from a hash instead of a random choice, so that identities also differ in a shrunk run.
             Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)IncarnationCount), (ulong)now),
         };
         _host = host;
-        _refusedUpTo = 0;
+        _incarnationKnownToPeers = 0;
         _world.Truth.OnDaemonChanged(Id, isRunning: true, "starts its daemon");
         var clockIncarnation = Incarnations.FromWallClock(Clock.GetUnixMilliseconds(now));
         // The third argument identifies the boot.
-        host.Start(_world.RecordCache.Decode(store), clockIncarnation, $"{PowerGeneration}.{_departures}", Date);
+        host.Start(_world.RecordCache.Decode(store), clockIncarnation, $"{PowerGeneration}.{_cleanDepartureCount}", Date);
         Disk.RecordStart(host.Incarnation);
         Disk.Space.OnStart();
         if (_world.Network.Cables.Unplugged.Contains(Id))
@@ -302,9 +302,9 @@ internal sealed class SimNode : IWorldPart, IClock
     }
 
     /// <summary>Halts the daemon, and schedules the start by its supervisor one second later.</summary>
-    public void RestartDaemon(string reason, ulong refusedUpTo = 0)
+    public void RestartDaemon(string reason, ulong incarnationKnownToPeers = 0)
     {
-        _refusedUpTo = refusedUpTo;
+        _incarnationKnownToPeers = incarnationKnownToPeers;
         _host?.Halt(reason);
         ScheduleDaemonStart(TimeSpan.TicksPerSecond);
     }
@@ -372,8 +372,8 @@ internal sealed class SimNode : IWorldPart, IClock
         _inbox.Clear();
         Disk.Crash();
         Agents.OnDaemonEnded();
-        Watchdog.OnDaemonEnded(HasLeft);
-        HasLeft = false;
+        Watchdog.OnDaemonEnded(IsAboutToExit);
+        IsAboutToExit = false;
         FenceAgents.ClearCache();
         Clients.OnDaemonEnded();
         _world.Truth.OnDaemonChanged(Id, isRunning: false, reason);
@@ -385,7 +385,7 @@ internal sealed class SimNode : IWorldPart, IClock
         StepCount++;
         if (_world.Options.CrashAt is not { } crash || crash.Node != Id || crash.Step != StepCount) return;
         _world.CrashStateCount = Disk.CrashStateCount;
-        Disk.PlannedState = crash.DiskState;
+        Disk.PlannedCrashState = crash.DiskState;
         _host?.Halt("dies in the middle of a step");
     }
 
@@ -427,15 +427,15 @@ internal sealed class SimNode : IWorldPart, IClock
     {
         // The incarnation may already have ended while the input was handled.
         if (_host != host) return;
-        if (HasLeft)
+        if (IsAboutToExit)
         {
             var detaches = Departure is { Detaches: true };
             // Unless the departure says otherwise, nothing runs on the node afterwards, which counts like a boot.
-            var endsBoot = Departure is not { EndsBoot: false };
+            var countsAsBoot = Departure is not { EndsBoot: false };
             EndIncarnation(detaches ? "detaches, and leaves its resources running" : "leaves the cluster");
             _world.CoverageCounter.Coverage.Count(HostingProbes.Left);
             LeftCleanly = true;
-            if (endsBoot) _departures++;
+            if (countsAsBoot) _cleanDepartureCount++;
             _awaitsSpace = Departure is { Restarts: true, AwaitsSpace: true };
             if (Departure is { Restarts: true }) RestartDaemon(_awaitsSpace ? "waits for space" : "waits for quorum");
         }

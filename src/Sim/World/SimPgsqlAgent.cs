@@ -34,19 +34,19 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
             foreach (var other in Members & world.Truth.Resource(resource).ActiveOn)
                 if (HasGoodStatus(other) && database.PositionOf(other) > database.PositionOf(node.Id))
                     return false;
-            return world.Truth.IsActive(resource, node.Id) && HasGoodStatus(node.Id);
+            return world.Truth.IsPresent(resource, node.Id) && HasGoodStatus(node.Id);
         }
     }
 
     /// <summary>
     /// Whether this copy was added after the first promotion and has not streamed since. Its data is then unknown.
     /// </summary>
-    public bool HasUnknownStatus => ReadAttribute(StatusAttributeOf(node.Id)) is null && HasAnyCopyLiveStatus;
+    public bool HasUnknownStatus => ReadAttribute(StatusAttributeOf(node.Id)) is null && HasAnyCopyBeenPromoted;
 
     /// <summary>
     /// Whether some copy is recorded as the primary or as streaming, so that there has been a promotion.
     /// </summary>
-    private bool HasAnyCopyLiveStatus => !world.Configuration.AllNodes
+    private bool HasAnyCopyBeenPromoted => !world.Configuration.AllNodes
         .Where(other => ReadAttribute(StatusAttributeOf(other)) is not (null or Disconnected)).IsEmpty;
 
     /// <summary>
@@ -70,7 +70,7 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
 
     /// <summary>Sets the attributes that the agent sets before an action exits.</summary>
     public void FinishAction(AgentCall call, Func<bool> isKilled, Action onDone) =>
-        WriteAttributes(ChangesAfter(call).GetEnumerator(), isKilled, _ => onDone());
+        WriteAttributes(ListWritesAfter(call).GetEnumerator(), isKilled, _ => onDone());
 
     private IEnumerable<AttributeValue> MarkOthersOutdated()
     {
@@ -83,9 +83,9 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
     /// Returns the attributes to write after an action. The sequence is lazy: the code after each <c>yield</c> runs
     /// only once that write has been answered, and so sees the state at that later time.
     /// </summary>
-    private IEnumerable<AttributeValue> ChangesAfter(AgentCall call)
+    private IEnumerable<AttributeValue> ListWritesAfter(AgentCall call)
     {
-        var isActive = world.Truth.IsActive(resource, node.Id);
+        var isActive = world.Truth.IsPresent(resource, node.Id);
         // A monitor with an interval of zero is a probe.
         var setsScore = call.Action.ChangesInstance()
             || (isActive && call is { Action: AgentAction.Monitor, Interval.Ticks: 0 });
@@ -128,11 +128,11 @@ internal sealed class SimPgsqlAgent(World world, SimNode node, int resource, Sim
         }
 
         // With synchronous replication, only one standby is synchronous: this one, unless another is already.
-        var isSynchronous = database.IsSynchronous && (successors - standby).IsEmpty;
-        if (isSynchronous || !database.IsSynchronous) database.SetSuccessors(node.Id, successors + standby);
+        var isSynchronousStandby = database.IsSynchronous && (successors - standby).IsEmpty;
+        if (isSynchronousStandby || !database.IsSynchronous) database.SetSuccessors(node.Id, successors + standby);
         // With several asynchronous standbys, none gets a score yet, because it is unknown which will be ahead.
-        var score = isSynchronous || world.Configuration.AllNodes.Count <= 2 ? SuccessorScore : NoScore;
-        foreach (var change in SetStatusAndScore(standby, isSynchronous ? Synchronous : Asynchronous, score))
+        var score = isSynchronousStandby || world.Configuration.AllNodes.Count <= 2 ? SuccessorScore : NoScore;
+        foreach (var change in SetStatusAndScore(standby, isSynchronousStandby ? Synchronous : Asynchronous, score))
             yield return change;
     }
 

@@ -41,14 +41,14 @@ internal sealed class SimPostgresServer(
     private const int CatchUpWritesPerMs = 50;
 
     // By the standby's node index: what its WAL sender reports, and when it last received something.
-    private readonly SortedDictionary<int, (WalStream Stream, long AtMs)> _senders = [];
+    private readonly SortedDictionary<int, (WalStream Stream, long AtMs)> _walSenders = [];
 
     // The part of the copy's report that is stored. BuildReport computes the rest.
-    private LocalCopy _report = LocalCopy.Empty;
+    private LocalCopy _storedReport = LocalCopy.Empty;
 
     // The synchronous replication rule that is in effect, and the server from which this one streams.
-    private SyncRule _rule = SyncRule.Never;
-    private SimPostgresServer? _source;
+    private SyncRule _effectiveRule = SyncRule.Never;
+    private SimPostgresServer? _streamingSource;
 
     // Set if this standby's WAL has diverged from its primary's. The standby still reports the end of its own WAL as
     // flushed, so that primary may wrongly count it as having the writes.
@@ -58,7 +58,7 @@ internal sealed class SimPostgresServer(
     private SimTimeline? _targetTimeline;
 
     // The data to which the fault RolledBack resets this copy.
-    private SimWal? _backup;
+    private SimWal? _rollbackWal;
 
     // Whether the fault RolledBack has reset the data, and the copy has had no new id or data since.
     private bool _isRolledBack;
@@ -80,23 +80,23 @@ internal sealed class SimPostgresServer(
     private ulong _startRound;
 
     // True if the server has replayed WAL while a tablespace was missing.
-    private bool _hasGaps;
+    private bool _hasReplayedWithoutTablespace;
 
     // The position at which the data was installed. The server has no WAL files from before that.
     private long _oldestWrite;
 
     // In writes: how far this standby stays behind its primary, and how much it must replay at its next start.
-    private long _lag;
+    private long _lagWrites;
     private long _unreplayedWrites;
 
     // When the starting server becomes a standby, and when it has replayed all WAL that it has.
     private long _readyAtMs, _replayedAtMs;
 
     // When the server last was not stalled.
-    private long _progressAtMs;
+    private long _lastProgressAtMs;
 
     // When a new rule takes effect, when the job ends, and when the stream times out.
-    private long _ruleAtMs, _jobEndsAtMs, _streamEndsAtMs;
+    private long _ruleEffectiveAtMs, _jobEndsAtMs, _streamTimesOutAtMs;
 
     /// <summary>The WAL of this copy; null unless its data is complete.</summary>
     public SimWal? Wal { get; private set; }
@@ -115,9 +115,9 @@ internal sealed class SimPostgresServer(
         ? [.. Archiver.Queue, new(wal, IsPrimary ? Archiver.FirstWrite : OldestRetainedWrite)]
         : [.. Archiver.Queue];
 
-    public CopyName Name => new(node, _report.Id);
+    public CopyName Name => new(node, _storedReport.Id);
 
-    public bool IsPrimary => _report.Server == ServerState.Primary;
+    public bool IsPrimary => _storedReport.Server == ServerState.Primary;
 
     public bool IsDiskFull => HasFault(DatabaseFault.DiskFull);
 
@@ -131,7 +131,7 @@ internal sealed class SimPostgresServer(
 
     /// <summary>Whether a part of the data is out of reach or was lost, so that the copy counts as partial.</summary>
     public bool IsIncomplete =>
-        _hasGaps || HasFault(DatabaseFault.LosesTablespace) || (IsDown && HasFault(DatabaseFault.CannotFlush));
+        _hasReplayedWithoutTablespace || HasFault(DatabaseFault.LosesTablespace) || (IsDown && HasFault(DatabaseFault.CannotFlush));
 
     /// <summary>
     /// Whether a fault has changed the data since the server last started, so that its last report may be wrong.
@@ -140,45 +140,45 @@ internal sealed class SimPostgresServer(
 
     /// <summary>Whether a state change is imminent. The real keeper then polls faster, or is woken.</summary>
     public bool IsAboutToChange =>
-        !IsBroken && (_report.Server == ServerState.Starting || Link.IsChecking || Link.HasReceiver != Link.MayConnect);
+        !IsBroken && (_storedReport.Server == ServerState.Starting || Link.IsChecking || Link.HasReceiver != Link.MayConnect);
 
     public SimUpstreamLink Link { get; } = new(replication, random);
 
-    public CopyDetails Details => Link.BuildDetails(Math.Max(_streamEndsAtMs, _replayedAtMs)) with
+    public CopyDetails Details => Link.BuildDetails(Math.Max(_streamTimesOutAtMs, _replayedAtMs)) with
     {
         History = IsPositionFinal ? Wal?.History : null,
         HasHistoryWithoutWal = _targetTimeline?.Number > Wal?.Timeline.Number,
-        StallDuration = TimeSpan.FromMilliseconds(Now - _progressAtMs),
+        StallDuration = TimeSpan.FromMilliseconds(Now - _lastProgressAtMs),
         HasTriedBackup = _hasTriedBackup, HasFetchFailed = _hasFetchFailed, Replacement = Worker.Replacement,
         Work = Worker.Work,
     };
 
-    public bool IsRepairing => _report.Job != CopyJob.None;
+    public bool IsRepairing => _storedReport.Job != CopyJob.None;
 
     /// <summary>Whether the server streams from a primary and has caught up.</summary>
-    public bool IsStreaming => _source is { IsPrimary: true } && Wal?.End + _lag >= _source.Wal?.End;
+    public bool IsStreaming => _streamingSource is { IsPrimary: true } && Wal?.End + _lagWrites >= _streamingSource.Wal?.End;
 
-    public bool IsAcknowledging => IsPrimary && (_rule.IsAlone || AwaitedStandbys.Any(each => each.IsStreaming));
+    public bool IsAcknowledging => IsPrimary && (_effectiveRule.IsAlone || AwaitedStandbys.Any(each => each.IsStreaming));
 
     /// <summary>For a primary: the last write that its synchronous replication rule lets it acknowledge now.</summary>
-    public long LastAcknowledgedWrite => (_rule.IsAlone ? Wal?.End : AwaitedStandbys.Max(each => each.Wal?.End)) ?? 0;
+    public long LastAcknowledgedWrite => (_effectiveRule.IsAlone ? Wal?.End : AwaitedStandbys.Max(each => each.Wal?.End)) ?? 0;
 
     /// <summary>The standbys that acknowledge this primary's writes and that its rule names.</summary>
     private IEnumerable<SimPostgresServer> AwaitedStandbys =>
         replication.Servers
-            .Where(each => (each._source ?? each._misledPrimary) == this && _rule.Awaited.Contains(each.Name));
+            .Where(each => (each._streamingSource ?? each._misledPrimary) == this && _effectiveRule.Awaited.Contains(each.Name));
 
     private bool IsFlushing => IsPrimary && !HasFault(DatabaseFault.CannotFlush);
 
-    private bool IsDown => _report.Server == ServerState.Down;
+    private bool IsDown => _storedReport.Server == ServerState.Down;
 
     private bool IsInRecovery => !IsDown && !IsPrimary;
 
     private bool AcceptsSessions =>
-        IsPrimary || (_report.Server == ServerState.Standby && !HasFault(DatabaseFault.RefusesSessions));
+        IsPrimary || (_storedReport.Server == ServerState.Standby && !HasFault(DatabaseFault.RefusesSessions));
 
     /// <summary>Whether the WAL cannot grow, because the server is down or a standby that receives nothing.</summary>
-    private bool IsPositionFinal => IsDown || (IsInRecovery && !Link.HasReceiver && _report.Job != CopyJob.Fetch);
+    private bool IsPositionFinal => IsDown || (IsInRecovery && !Link.HasReceiver && _storedReport.Job != CopyJob.Fetch);
 
     private bool IsReplayStuck => IsInRecovery
         && (HasFault(DatabaseFault.ReplayHangs) || HasFault(DatabaseFault.ReplayStalls) || IsDiskFull);
@@ -191,7 +191,7 @@ internal sealed class SimPostgresServer(
 
     public LocalCopy BuildReport() => BuildDataReport() with
     {
-        Version = version, StartedIn = _startRound, Job = Worker.Job == CopyJob.None ? _report.Job : Worker.Job,
+        Version = version, StartedIn = _startRound, Job = Worker.Job == CopyJob.None ? _storedReport.Job : Worker.Job,
         CanResume =
             IsDown && _wasStoppedCleanlyAsPrimary && Wal is not null && !IsIncomplete && replication.HasSettings,
         Facts = AcceptsSessions && replication.HasSettings
@@ -207,9 +207,9 @@ internal sealed class SimPostgresServer(
         var oldServer = procedure.From is { } from ? replication.GetOrAddServer(node, from.Version) : null;
         Stop(isClean: false);
         var lastPrimaryWal = oldServer?.Name == record.Primary ? oldServer?.Wal : null;
-        Worker.BeginJob(record, procedure, (Wal, _report), RetainedWal, lastPrimaryWal);
+        Worker.BeginJob(record, procedure, (Wal, _storedReport), RetainedWal, lastPrimaryWal);
         Wal = null;
-        _report = LocalCopy.Empty with { Data = CopyData.Partial };
+        _storedReport = LocalCopy.Empty with { Data = CopyData.Partial };
         _wasStoppedCleanlyAsPrimary = false;
     }
 
@@ -228,12 +228,12 @@ internal sealed class SimPostgresServer(
     public void AdoptNewData()
     {
         var (wal, id) = Worker.AdoptNewData(node);
-        _report = LocalCopy.Empty with { Id = id };
+        _storedReport = LocalCopy.Empty with { Id = id };
         _wasStoppedCleanlyAsPrimary = true;
         InstallData(wal);
     }
 
-    public void RestoreSetAsideData() => (Wal, _report) = Worker.RestoreSetAsideData();
+    public void RestoreSetAsideData() => (Wal, _storedReport) = Worker.RestoreSetAsideData();
 
     /// <summary>Restarts a cleanly stopped primary on its own timeline, without a promotion.</summary>
     public SimWal Resume(SyncRule rule)
@@ -251,23 +251,23 @@ internal sealed class SimPostgresServer(
 
     public void BeginFetch()
     {
-        _report = _report with { Job = CopyJob.Fetch };
+        _storedReport = _storedReport with { Job = CopyJob.Fetch };
         _jobEndsAtMs = Now + random.Between(50, 800);
     }
 
     private LocalCopy BuildDataReport()
     {
-        if (IsIncomplete) return _report with { Data = CopyData.Partial, IsIncomplete = true };
-        if (Wal is not { } wal) return _report;
+        if (IsIncomplete) return _storedReport with { Data = CopyData.Partial, IsIncomplete = true };
+        if (Wal is not { } wal) return _storedReport;
         // A position that is not final may be reported too low.
-        if (!IsPositionFinal && (IsReplaying || _source is { IsPrimary: true })) wal = wal.UpTo(wal.End - _lag);
-        return _report with
+        if (!IsPositionFinal && (IsReplaying || _streamingSource is { IsPrimary: true })) wal = wal.UpTo(wal.End - _lagWrites);
+        return _storedReport with
         {
             System = wal.Timeline.System, Position = wal.Position, Forks = wal.History.LastForks,
-            Server = IsInRecovery && !AcceptsSessions ? ServerState.Starting : _report.Server,
-            IsFinal = IsPositionFinal, IsReplaying = IsReplaying, IsStreaming = Now < _streamEndsAtMs,
+            Server = IsInRecovery && !AcceptsSessions ? ServerState.Starting : _storedReport.Server,
+            IsFinal = IsPositionFinal, IsReplaying = IsReplaying, IsStreaming = Now < _streamTimesOutAtMs,
             IgnoresReload = HasFault(DatabaseFault.IgnoresReload),
-            Streams = [.. from each in _senders.Values where Now < each.AtMs + StreamTimeoutMs select each.Stream],
+            Streams = [.. from each in _walSenders.Values where Now < each.AtMs + StreamTimeoutMs select each.Stream],
         };
     }
 
@@ -281,7 +281,7 @@ internal sealed class SimPostgresServer(
         }
 
         if (Wal is null) return;
-        Wal = _backup;
+        Wal = _rollbackWal;
         _oldestWrite = 0;
         _isRolledBack = true;
         replication.OnDataLost();
@@ -295,11 +295,11 @@ internal sealed class SimPostgresServer(
     public void RenewCopyId()
     {
         if (!_isRolledBack || Wal is not { } wal) throw new InvariantViolation("a sound copy counts as rolled back");
-        _report = _report with { Id = replication.NextId() };
+        _storedReport = _storedReport with { Id = replication.NextId() };
         InstallData(wal);
     }
 
-    public void RecordFollowObstacle(FollowObstacle obstacle) => _report = _report with { Obstacle = obstacle };
+    public void RecordFollowObstacle(FollowObstacle obstacle) => _storedReport = _storedReport with { Obstacle = obstacle };
 
     public void Create()
     {
@@ -312,7 +312,7 @@ internal sealed class SimPostgresServer(
         Stop(isClean: false);
         Worker.Erase();
         Wal = null;
-        _report = LocalCopy.Empty with { Id = replication.NextId() };
+        _storedReport = LocalCopy.Empty with { Id = replication.NextId() };
         _wasStoppedCleanlyAsPrimary = false;
     }
 
@@ -324,9 +324,9 @@ internal sealed class SimPostgresServer(
         _startRound = round;
         _wasStoppedCleanlyAsPrimary = false;
         _hasRaisedLimit = replication.LowersLimit && !replication.IsLimitLowered;
-        Invariant.That(Wal is not null && _report.Server == ServerState.Down);
+        Invariant.That(Wal is not null && _storedReport.Server == ServerState.Down);
         Detach();
-        _report = _report with { Server = ServerState.Starting };
+        _storedReport = _storedReport with { Server = ServerState.Starting };
         _readyAtMs = Now + random.Between(20, 150);
         _replayedAtMs = _readyAtMs + random.Between(0, _unreplayedWrites / 2);
     }
@@ -337,46 +337,46 @@ internal sealed class SimPostgresServer(
     public void Stop(bool isClean)
     {
         // In a clean stop, each standby that has caught up receives the rest of the WAL.
-        foreach (var standby in replication.Servers.Where(each => isClean && each._source == this && each.IsStreaming))
+        foreach (var standby in replication.Servers.Where(each => isClean && each._streamingSource == this && each.IsStreaming))
         {
             standby.Wal = Wal;
-            standby._streamEndsAtMs = 0;
+            standby._streamTimesOutAtMs = 0;
         }
-        if (_report.Server != ServerState.Down) _unreplayedWrites = isClean && IsPrimary ? 0 : random.Between(0, 2000);
+        if (_storedReport.Server != ServerState.Down) _unreplayedWrites = isClean && IsPrimary ? 0 : random.Between(0, 2000);
         // Detach below tells the source that this standby is gone. After an unclean stop the source must not learn
         // that, and keeps the sender until its timeout.
-        if (!isClean) _source = null;
+        if (!isClean) _streamingSource = null;
         _wasStoppedCleanlyAsPrimary |= isClean && IsPrimary;
         if (IsPrimary && Wal is { } written) Archiver.OnPrimaryStopped(written);
         Detach();
-        _senders.Clear();
-        _report = _report with { Server = ServerState.Down, Rule = null, Barrier = null };
+        _walSenders.Clear();
+        _storedReport = _storedReport with { Server = ServerState.Down, Rule = null, Barrier = null };
         _targetTimeline = null;
         RemoveFault(DatabaseFault.ReplayHangs);
         // Data that was replayed with gaps is unusable from now on.
-        if (!_hasGaps) return;
+        if (!_hasReplayedWithoutTablespace) return;
         Wal = null;
-        _hasGaps = false;
-        _report = _report with { Data = CopyData.Partial };
+        _hasReplayedWithoutTablespace = false;
+        _storedReport = _storedReport with { Data = CopyData.Partial };
         replication.OnDataLost();
     }
 
     public void Follow(NodeId upstream)
     {
         Detach();
-        _report = _report with { Upstream = upstream, Obstacle = FollowObstacle.None };
-        _lag = random.Between(1, 30);
+        _storedReport = _storedReport with { Upstream = upstream, Obstacle = FollowObstacle.None };
+        _lagWrites = random.Between(1, 30);
     }
 
     public void Detach()
     {
-        _source?._senders.Remove(node.Index);
-        _source = null;
+        _streamingSource?._walSenders.Remove(node.Index);
+        _streamingSource = null;
         _misledPrimary = null;
-        _streamEndsAtMs = 0;
+        _streamTimesOutAtMs = 0;
         Link.Detach();
         Worker.Cancel();
-        _report = _report with { Upstream = null, Job = CopyJob.None };
+        _storedReport = _storedReport with { Upstream = null, Job = CopyJob.None };
         _replayedAtMs = Math.Max(_replayedAtMs, Now + random.Between(0, 20));
     }
 
@@ -392,15 +392,15 @@ internal sealed class SimPostgresServer(
         _hasFetchFailed = false;
         if (job == CopyJob.Rewind && source.Wal?.Timeline.Number == Wal?.Timeline.Number) return false;
         Erase();
-        _report = _report with { Data = CopyData.Partial, Job = job, Upstream = from };
+        _storedReport = _storedReport with { Data = CopyData.Partial, Job = job, Upstream = from };
         _jobEndsAtMs = Now + (job == CopyJob.Rewind ? random.Between(300, 1500) : random.Between(1000, 3000));
         return true;
     }
 
     public void ApplySyncRule(SyncRule rule)
     {
-        _report = _report with { Rule = rule, Barrier = null };
-        _ruleAtMs = Now + random.Between(1, 50);
+        _storedReport = _storedReport with { Rule = rule, Barrier = null };
+        _ruleEffectiveAtMs = Now + random.Between(1, 50);
     }
 
     /// <summary>Promotes the standby to a new timeline, whose first record marks the end of recovery.</summary>
@@ -419,10 +419,10 @@ internal sealed class SimPostgresServer(
 
     public void ReceiveWal(long elapsedMs)
     {
-        if (_source is not { Wal: { } sourceWal } source || Wal is not { } ownWal) return;
+        if (_streamingSource is not { Wal: { } sourceWal } source || Wal is not { } ownWal) return;
 
         // Receive as much as the rate allows, but stay behind a primary by the lag.
-        var end = Math.Min(ownWal.End + elapsedMs * CatchUpWritesPerMs, sourceWal.End - (source.IsPrimary ? _lag : 0));
+        var end = Math.Min(ownWal.End + elapsedMs * CatchUpWritesPerMs, sourceWal.End - (source.IsPrimary ? _lagWrites : 0));
         if (end > ownWal.End && !HasFault(DatabaseFault.CannotFlush))
         {
             ownWal = sourceWal.UpTo(end);
@@ -431,10 +431,10 @@ internal sealed class SimPostgresServer(
         Link.OnStreamed();
         _hasTriedBackup = false;
         _hasFetchFailed = false;
-        _streamEndsAtMs = Now + StreamTimeoutMs;
+        _streamTimesOutAtMs = Now + StreamTimeoutMs;
         // The primary counts the standby as streaming only once it has nearly caught up.
         if (source.IsPrimary && ownWal.End + SlotRetainedWrites / 10 >= sourceWal.End)
-            source._senders[node.Index] = (new WalStream(Name, ownWal.Position.Lsn), Now);
+            source._walSenders[node.Index] = (new WalStream(Name, ownWal.Position.Lsn), Now);
     }
 
     /// <summary>
@@ -443,16 +443,16 @@ internal sealed class SimPostgresServer(
     public void Advance()
     {
         _wasIncomplete = IsIncomplete || (_wasIncomplete && IsDown);
-        _hasGaps |= IsInRecovery && HasFault(DatabaseFault.LosesTablespace);
+        _hasReplayedWithoutTablespace |= IsInRecovery && HasFault(DatabaseFault.LosesTablespace);
         var isStalled = IsPrimary ? !IsFlushing : IsReplayStuck;
-        if (!isStalled) _progressAtMs = Now;
-        if (_report.Server == ServerState.Starting && Now >= _readyAtMs && !IsReplayStuck)
-            _report = _report with { Server = ServerState.Standby };
+        if (!isStalled) _lastProgressAtMs = Now;
+        if (_storedReport.Server == ServerState.Starting && Now >= _readyAtMs && !IsReplayStuck)
+            _storedReport = _storedReport with { Server = ServerState.Standby };
         if (!HasFault(DatabaseFault.IgnoresReload)) ReloadSettings();
         Worker.CompleteIfDue();
-        var source = _report.Upstream is { } upstream ? FindReachableServer(upstream) : null;
-        var previousSource = _source;
-        _source = null;
+        var source = _storedReport.Upstream is { } upstream ? FindReachableServer(upstream) : null;
+        var previousSource = _streamingSource;
+        _streamingSource = null;
         _misledPrimary = null;
         // A server cannot follow another database. A copy without data can use any source.
         if (Wal is { } ownWal && source?.Wal?.Timeline.System != ownWal.Timeline.System) source = null;
@@ -468,8 +468,8 @@ internal sealed class SimPostgresServer(
     {
         Detach();
         ApplySyncRule(rule);
-        _rule = HasFault(DatabaseFault.IgnoresReload) ? SyncRule.Never : rule;
-        _report = _report with
+        _effectiveRule = HasFault(DatabaseFault.IgnoresReload) ? SyncRule.Never : rule;
+        _storedReport = _storedReport with
         {
             Server = ServerState.Primary, Obstacle = FollowObstacle.None, NewestTimeline = wal.Timeline.Number,
         };
@@ -493,10 +493,10 @@ internal sealed class SimPostgresServer(
     private void ReloadSettings()
     {
         Link.Reload();
-        if (_report is { Rule: { } rule, Barrier: null } && Now >= _ruleAtMs)
+        if (_storedReport is { Rule: { } rule, Barrier: null } && Now >= _ruleEffectiveAtMs)
         {
-            _rule = rule;
-            _report = _report with { Barrier = Wal?.Position.Lsn };
+            _effectiveRule = rule;
+            _storedReport = _storedReport with { Barrier = Wal?.Position.Lsn };
         }
     }
 
@@ -507,7 +507,7 @@ internal sealed class SimPostgresServer(
         if (hasDiverged)
         {
             _misledPrimary = source;
-            _streamEndsAtMs = 0;
+            _streamTimesOutAtMs = 0;
             return;
         }
 
@@ -516,10 +516,10 @@ internal sealed class SimPostgresServer(
         // refuses a source whose WAL continues on another timeline at the point where that one forked off.
         if (_targetTimeline?.Parent is { } fork && sourceWal.UpTo(fork.End + 1).Timeline != _targetTimeline) return;
         _targetTimeline = sourceWal.Timeline;
-        if (_targetTimeline.Number > _report.NewestTimeline)
-            _report = _report with { NewestTimeline = _targetTimeline.Number };
-        if (source.RetainsWalFrom(ownWal)) _source = source;
-        else _streamEndsAtMs = 0;
+        if (_targetTimeline.Number > _storedReport.NewestTimeline)
+            _storedReport = _storedReport with { NewestTimeline = _targetTimeline.Number };
+        if (source.RetainsWalFrom(ownWal)) _streamingSource = source;
+        else _streamTimesOutAtMs = 0;
     }
 
     /// <summary>
@@ -529,13 +529,13 @@ internal sealed class SimPostgresServer(
     private void CompleteJobIfDue(SimPostgresServer? source)
     {
         if (source is not null && Now < _jobEndsAtMs) return;
-        if (_report.Job == CopyJob.Fetch)
+        if (_storedReport.Job == CopyJob.Fetch)
         {
             EndFetch(source?.Wal);
         }
         else if (source?.Wal is { } wal)
         {
-            var isDirectCopy = _report.Job == CopyJob.Copy && !_isFromBackup;
+            var isDirectCopy = _storedReport.Job == CopyJob.Copy && !_isFromBackup;
             var succeeds = isDirectCopy || random.Below(8) != 7;
             // MODEL: the backup has the first half of the WAL.
             if (succeeds) InstallData(_isFromBackup ? wal.UpTo(wal.End / 2) : wal);
@@ -555,7 +555,7 @@ internal sealed class SimPostgresServer(
         if (_hasFetchFailed) return;
         Wal = history.UpTo(ownWal.End + WritesPerFetch);
         _replayedAtMs = Now + random.Between(0, 500);
-        _report = _report with { NewestTimeline = Math.Max(_report.NewestTimeline, Wal.Value.Timeline.Number) };
+        _storedReport = _storedReport with { NewestTimeline = Math.Max(_storedReport.NewestTimeline, Wal.Value.Timeline.Number) };
     }
 
     private void InstallData(SimWal wal)
@@ -564,9 +564,9 @@ internal sealed class SimPostgresServer(
         _oldestWrite = wal.End;
         _unreplayedWrites = 0;
         // MODEL: the backup for the fault RolledBack has the first three quarters of the WAL.
-        _backup = wal.UpTo(wal.End * 3 / 4);
+        _rollbackWal = wal.UpTo(wal.End * 3 / 4);
         _isRolledBack = false;
-        _report = _report with { Data = CopyData.Whole, NewestTimeline = wal.Timeline.Number };
+        _storedReport = _storedReport with { Data = CopyData.Whole, NewestTimeline = wal.Timeline.Number };
     }
 
     private SimPostgresServer? FindReachableServer(NodeId other) =>

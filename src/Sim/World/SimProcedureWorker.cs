@@ -19,23 +19,23 @@ namespace Ocf.Sim;
 internal sealed class SimProcedureWorker(SimReplication replication, RandomSource random)
 {
     // The database that the job has set aside, and the report that described it.
-    private (SimWal? Wal, LocalCopy Shown) _setAsideData;
+    private (SimWal? Wal, LocalCopy Shown) _setAsideDatabase;
 
     // The database that the job builds, and the database from which it is built; null if the job cannot succeed.
-    private (SimWal Wal, SimWal Source)? _result;
+    private (SimWal Wal, SimWal Source)? _plannedResult;
 
     // The next three fields hold the WAL files that a restore can replay besides the archive.
     // The files that the check fetched from other copies.
-    private SimWalRange[] _fetchedWal = [];
+    private SimWalRange[] _fetchedWalFiles = [];
 
     // The files of the database that was set aside.
-    private SimWalRange[] _setAsideWal = [];
+    private SimWalRange[] _setAsideWalFiles = [];
 
     // The files of the database that the last adoption replaced.
-    private SimWalRange[] _replacedWal = [];
+    private SimWalRange[] _replacedWalFiles = [];
 
     // The database that the last adoption replaced. A restore that undoes that adoption aims for this state.
-    private SimWal? _replacedData;
+    private SimWal? _replacedDatabase;
     private DatabaseGoal? _goal;
     private long _endsAtMs;
 
@@ -49,7 +49,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     public ProcedureWork? Work { get; private set; }
 
     /// <summary>The WAL that is on the disk besides that of the copy.</summary>
-    public IEnumerable<SimWal?> SetAsideWals => Replacement is null ? [] : [_setAsideData.Wal];
+    public IEnumerable<SimWal?> SetAsideWals => Replacement is null ? [] : [_setAsideDatabase.Wal];
 
     /// <summary>Begins the check that precedes a procedure.</summary>
     /// <param name="fetched">The WAL of other copies.</param>
@@ -57,7 +57,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     {
         Work = new(procedure.Round, Failure: null);
         _endsAtMs = replication.NowMs + random.Between(50, 1500);
-        _fetchedWal = fetched;
+        _fetchedWalFiles = fetched;
     }
 
     /// <summary>
@@ -65,17 +65,17 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     /// restore.
     /// </summary>
     /// <param name="currentData">The data that is in the data directory.</param>
-    /// <param name="keptWal">The WAL that is on this node.</param>
+    /// <param name="localWalFiles">The WAL that is on this node.</param>
     /// <param name="lastPrimaryWal">For an upgrade: the data of the last primary, if this node has it.</param>
     public void BeginJob(
-        DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) currentData, SimWalRange[] keptWal,
+        DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) currentData, SimWalRange[] localWalFiles,
         SimWal? lastPrimaryWal)
     {
         // A repeated job keeps the data that the first attempt set aside.
         if (Replacement is null)
         {
-            _setAsideData = currentData;
-            _setAsideWal = keptWal;
+            _setAsideDatabase = currentData;
+            _setAsideWalFiles = localWalFiles;
         }
 
         Replacement = new(procedure.Id);
@@ -84,7 +84,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
         Job = isRestore ? CopyJob.Restore : CopyJob.Upgrade;
         _endsAtMs = replication.NowMs + random.Between(500, 6000);
         _goal = procedure.Goal;
-        _result = isRestore ? PlanRestore(record, procedure.Goal) : PlanUpgrade(record, lastPrimaryWal);
+        _plannedResult = isRestore ? PlanRestore(record, procedure.Goal) : PlanUpgrade(record, lastPrimaryWal);
     }
 
     /// <summary>
@@ -95,7 +95,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     {
         if (Work is not { Failure: null } work || replication.NowMs < _endsAtMs) return;
         var isCheck = Job == CopyJob.None;
-        var hasFailed = isCheck ? random.Below(20) == 19 : _result is null || random.Below(6) == 5;
+        var hasFailed = isCheck ? random.Below(20) == 19 : _plannedResult is null || random.Below(6) == 5;
         if (!hasFailed && !isCheck) CompleteReplacement();
         Work = work with { Failure = hasFailed ? "a program has failed" : "" };
         Job = CopyJob.None;
@@ -116,7 +116,7 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     {
         Job = CopyJob.None;
         Work = null;
-        _fetchedWal = [];
+        _fetchedWalFiles = [];
     }
 
     /// <summary>Forgets the new and the set-aside data, because the copy's data is being erased.</summary>
@@ -124,25 +124,25 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
 
     public (SimWal Wal, ulong Id) AdoptNewData(NodeId node)
     {
-        if (Replacement is not { Id: not 0 and var id } || _result is not var (wal, source))
+        if (Replacement is not { Id: not 0 and var id } || _plannedResult is not var (wal, source))
             throw new InvariantViolation("a copy takes new data that is not complete");
         Replacement = null;
-        _replacedData = _setAsideData.Wal;
-        _replacedWal = _setAsideWal;
-        replication.Writes.OnReplaced(node, wal, source, isLatest: _goal?.Time == DatabaseGoal.Latest);
+        _replacedDatabase = _setAsideDatabase.Wal;
+        _replacedWalFiles = _setAsideWalFiles;
+        replication.Writes.OnReplaced(node, wal, source, isRestoreToLatest: _goal?.Time == DatabaseGoal.Latest);
         return (wal, id);
     }
 
     public (SimWal? Wal, LocalCopy Shown) RestoreSetAsideData()
     {
         Replacement = null;
-        return _setAsideData;
+        return _setAsideDatabase;
     }
 
     /// <summary>Gives the new data its identity. For a restore, it also records how far the WAL was replayed.</summary>
     private void CompleteReplacement()
     {
-        if (Replacement is not { } replacement || _result is not var (wal, source)) return;
+        if (Replacement is not { } replacement || _plannedResult is not var (wal, source)) return;
         Replacement = replacement with
         {
             Id = replication.NextId(), System = wal.Timeline.System, Timeline = wal.Timeline.Number,
@@ -178,12 +178,12 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
         SimWal? requestedWal;
         if (goal.UndoesRestore && record.Restored is { } lastRestore)
             requestedWal = replication.Archive
-                .FindLatest(lastRestore.FormerSystem, lastRestore.Procedure.FormerEnd.Timeline, _replacedData);
+                .FindLatest(lastRestore.FormerSystem, lastRestore.Procedure.FormerEnd.Timeline, _replacedDatabase);
         else if (goal.TakesAllWal)
-            requestedWal = replication.Archive.FindLatest(record.System, record.Timeline, _setAsideData.Wal);
+            requestedWal = replication.Archive.FindLatest(record.System, record.Timeline, _setAsideDatabase.Wal);
         else requestedWal = replication.Writes.FindRestoreTarget(goal.Time);
         if (requestedWal is not { } target) return null;
-        var reached = replication.Archive.Replay(target, [.. _setAsideWal, .. _replacedWal, .. _fetchedWal]);
+        var reached = replication.Archive.Replay(target, [.. _setAsideWalFiles, .. _replacedWalFiles, .. _fetchedWalFiles]);
         return goal.TakesAllWal || reached == target ? reached : null;
     }
 }

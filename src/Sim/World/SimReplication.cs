@@ -29,7 +29,7 @@ internal sealed class SimReplication : IDatabaseTruth
     private ulong _lastId;
 
     // Whether any copy has ever lost data through a fault or a reinstallation.
-    private bool _wasErased;
+    private bool _hasLostData;
 
     public SimReplication(World world, int resource)
     {
@@ -105,14 +105,14 @@ internal sealed class SimReplication : IDatabaseTruth
         get
         {
             var cluster = _world.Configuration;
-            var nodes = DatabaseSettings.FromResource(cluster.Resources[_resource]).GetAllowedNodes(cluster);
+            var allowedNodes = DatabaseSettings.FromResource(cluster.Resources[_resource]).GetAllowedNodes(cluster);
             var running = _world.Truth.Resource(_resource).ActiveOn;
             return running.Where(node =>
             {
                 var keeper = Keepers[node.Index];
                 if (keeper.IsEligible(running)) return true;
-                var allCopiesAreRunning = (running & keeper.Members).Contains(nodes);
-                var areAllAvailable = !_wasErased && allCopiesAreRunning;
+                var allCopiesAreRunning = (running & keeper.Members).Contains(allowedNodes);
+                var areAllAvailable = !_hasLostData && allCopiesAreRunning;
                 return areAllAvailable && Writes.LastPrimary == node;
             });
         }
@@ -182,7 +182,7 @@ internal sealed class SimReplication : IDatabaseTruth
     public void OnDataLost()
     {
         Writes.OnErased([.. _serversOfAllVersions.SelectMany(each => each.Worker.SetAsideWals.Append(each.Wal))]);
-        _wasErased = true;
+        _hasLostData = true;
     }
 
     /// <summary>Injects a fault, and returns a callback that ends it.</summary>
@@ -217,7 +217,7 @@ internal sealed class SimReplication : IDatabaseTruth
         {
             foreach (var node in _writingPrimaries) Servers[node.Index].AppendWrites(elapsedMs);
             foreach (var server in Servers) server.ReceiveWal(elapsedMs);
-            foreach (var node in _writingPrimaries) Acknowledge(Servers[node.Index], Keepers[node.Index]);
+            foreach (var node in _writingPrimaries) RecordAcknowledgedWrites(Servers[node.Index], Keepers[node.Index]);
         }
 
         foreach (var server in Servers)
@@ -239,7 +239,7 @@ internal sealed class SimReplication : IDatabaseTruth
     /// Records the writes that the primary has acknowledged on its own timeline. With asynchronous replication, none of
     /// them is protected from a failover yet.
     /// </summary>
-    private void Acknowledge(SimPostgresServer primary, SimKeeper keeper)
+    private void RecordAcknowledgedWrites(SimPostgresServer primary, SimKeeper keeper)
     {
         if (primary.Wal?.UpTo(primary.LastAcknowledgedWrite) is { } wal && wal.Timeline == primary.Wal?.Timeline)
             Writes.Add(wal, protectedEnd: keeper.Settings?.Mode == ReplicationMode.Async ? 0 : wal.End);

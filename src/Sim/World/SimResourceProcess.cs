@@ -23,7 +23,7 @@ internal sealed class SimResourceProcess(World world, SimNode node, Resource res
 
     public void OnAgentEnded(AgentCall call, AgentReply reply)
     {
-        if (!world.Truth.IsActive(resource.Index, node.Id))
+        if (!world.Truth.IsPresent(resource.Index, node.Id))
         {
             OnProcessExited();
             return;
@@ -46,7 +46,7 @@ internal sealed class SimResourceProcess(World world, SimNode node, Resource res
     /// <summary>Sends a heartbeat and schedules the next one, as long as the process and the daemon run.</summary>
     public void HandleEvent(in ScheduledEvent occurrence)
     {
-        _isSendingHeartbeats = _incarnation == node.IncarnationCount && world.Truth.IsActive(resource.Index, node.Id);
+        _isSendingHeartbeats = _incarnation == node.IncarnationCount && world.Truth.IsPresent(resource.Index, node.Id);
         if (!_isSendingHeartbeats) return;
         node.Schedule(
             delay: 0,

@@ -20,14 +20,14 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     private readonly List<OtherSiteAction> _faults = [];
 
     // The pending commands by which the site takes the ticket. Each item says whether it is a grant or a revocation.
-    private readonly Queue<bool> _commands = new();
+    private readonly Queue<bool> _pendingIsGrant = new();
     private TicketClient _client = NewClient(world, name, ticket);
 
     // The command that is being carried out; null if there is none.
-    private TicketChange? _change;
+    private TicketChange? _currentCommand;
 
     // The failed attempts of the first pending command.
-    private int _attempts;
+    private int _failedAttempts;
 
     // The site's resources run until this time.
     private Instant _resourcesStopAt;
@@ -63,8 +63,8 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
         if (act == OtherSiteAction.AcquireTicket)
         {
             // First revoke the ticket from its holder, then grant it to this site.
-            _commands.Enqueue(false);
-            _commands.Enqueue(true);
+            _pendingIsGrant.Enqueue(false);
+            _pendingIsGrant.Enqueue(true);
         }
         else
         {
@@ -74,7 +74,7 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
         if (act == OtherSiteAction.Crash)
         {
             _client = NewClient(world, name, ticket);
-            _change = null;
+            _currentCommand = null;
             _resourcesStopAt = default;
         }
         Advance();
@@ -130,17 +130,17 @@ internal sealed class SimRivalSite(World world, string name, ArbitratedTicket ti
     {
         // The first attempt begins at once, and a retry at the next poll. TicketChange.Advance returns null until the
         // command has an answer.
-        if (_commands.TryPeek(out var isGrant) && (_attempts == 0 || Now >= _client.NextPoll))
-            _change ??= new TicketChange(name, _client, new ChangeTicket(Ticket, isGrant, IsForced: true));
-        if (_change?.Advance() is not { } answer) return;
-        _change = null;
+        if (_pendingIsGrant.TryPeek(out var isGrant) && (_failedAttempts == 0 || Now >= _client.NextPoll))
+            _currentCommand ??= new TicketChange(name, _client, new ChangeTicket(Ticket, isGrant, IsForced: true));
+        if (_currentCommand?.Advance() is not { } answer) return;
+        _currentCommand = null;
         if (answer.Outcome != OperatorOutcome.Done)
         {
-            _attempts++;
-            if (_attempts < MaxAttempts) return;
+            _failedAttempts++;
+            if (_failedAttempts < MaxAttempts) return;
         }
-        _commands.Dequeue();
-        _attempts = 0;
+        _pendingIsGrant.Dequeue();
+        _failedAttempts = 0;
         AdvanceCommands();
     }
 

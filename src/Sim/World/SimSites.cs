@@ -23,10 +23,10 @@ internal sealed class SimSites : ITicketTruth
         // The world of a second cluster uses the arbiters and the rival sites of the first world.
         if (world.Options.SharedArbiters is not null) return;
         OtherCluster = world.Options.CreateOtherCluster?.Invoke(world);
-        foreach (var (slot, ticket) in world.Configuration.ArbitratedTickets.Index())
+        foreach (var (ticketIndex, ticket) in world.Configuration.ArbitratedTickets.Index())
         {
             var record = new TicketRecord(
-                (ulong)slot, ticket.Id, [.. ticket.Sites.Order(StringComparer.Ordinal)], ticket.Arbiters.Count,
+                (ulong)ticketIndex, ticket.Id, [.. ticket.Sites.Order(StringComparer.Ordinal)], ticket.Arbiters.Count,
                 TicketTerm.None, Holder: "", TicketTerm.None, TimeSpan.Zero, IsQuarantined: false);
             foreach (var arbiter in ticket.Arbiters) world.Witnesses.GetArbiter(arbiter.Host).Preload(record);
             foreach (var site in ticket.Sites.Where(each => each != world.Configuration.Name))

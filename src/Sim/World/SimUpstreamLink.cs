@@ -15,7 +15,7 @@ internal sealed class SimUpstreamLink(SimReplication replication, RandomSource r
     private long? _checkEndsAtMs;
 
     // From this time on, a reload picks up the setting that Attach has made.
-    private long _attachedAtMs;
+    private long _attachEffectiveAtMs;
 
     // After a detach, the WAL receiver keeps running until this time.
     private long _receiverEndsAtMs;
@@ -25,7 +25,7 @@ internal sealed class SimUpstreamLink(SimReplication replication, RandomSource r
     private bool _hasStreamed;
 
     // Whether the last attachment ended without any streaming, and nothing has streamed since.
-    private bool _hasFailed;
+    private bool _hasFailedToStream;
 
     /// <summary>
     /// Whether the standby is configured to stream from its upstream. It connects only after a reload.
@@ -45,8 +45,8 @@ internal sealed class SimUpstreamLink(SimReplication replication, RandomSource r
     /// <param name="activeAtMs">When the standby last streamed or replayed.</param>
     public CopyDetails BuildDetails(long activeAtMs) => new()
     {
-        IsAttached = IsAttached, HasFailedToStream = _hasFailed, CheckedUpstream = _checkResult,
-        IdleDuration = IsAttached ? ElapsedSince(Math.Max(_attachedAtMs, activeAtMs)) : TimeSpan.Zero,
+        IsAttached = IsAttached, HasFailedToStream = _hasFailedToStream, CheckedUpstream = _checkResult,
+        IdleDuration = IsAttached ? ElapsedSince(Math.Max(_attachEffectiveAtMs, activeAtMs)) : TimeSpan.Zero,
         TimeSinceUpstreamCheck = _checkEndsAtMs is { } end ? ElapsedSince(end) : null,
     };
 
@@ -67,23 +67,23 @@ internal sealed class SimUpstreamLink(SimReplication replication, RandomSource r
     {
         IsAttached = true;
         _hasStreamed = false;
-        _attachedAtMs = Now + random.Between(5, 50);
+        _attachEffectiveAtMs = Now + random.Between(5, 50);
     }
 
     /// <summary>Called when the server reloads its settings.</summary>
-    public void Reload() => _isSettingLoaded = IsAttached && Now >= _attachedAtMs;
+    public void Reload() => _isSettingLoaded = IsAttached && Now >= _attachEffectiveAtMs;
 
     public void OnStreamed()
     {
         _hasStreamed = true;
-        _hasFailed = false;
+        _hasFailedToStream = false;
     }
 
     public void Detach()
     {
         if (IsAttached)
         {
-            _hasFailed = !_hasStreamed;
+            _hasFailedToStream = !_hasStreamed;
             _receiverEndsAtMs = Now + random.Between(0, 20);
         }
         IsAttached = false;

@@ -25,7 +25,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     private RandomSource? _random;
 
     // The reply to the last call if that was a feed, and otherwise null. A skipped feed repeats this reply.
-    private PowerReply? _lastFeed;
+    private PowerReply? _lastFeedReply;
 
     // Whether the last call of the driver was slow, so that the next feed is skipped.
     private bool _wasSlow;
@@ -53,10 +53,10 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
             var busy = new PowerReply(call.Id, PowerOutcome.Failed, "its driver has yet to end a request");
             SendReply(component, busy with { IsBusy = true });
         }
-        else if (call.Action == PowerAction.KeepOn && _wasSlow && _lastFeed is { } last)
+        else if (call.Action == PowerAction.KeepOn && _wasSlow && _lastFeedReply is { } lastFeedReply)
         {
             _wasSlow = false;
-            SendReply(component, last with { Id = call.Id });
+            SendReply(component, lastFeedReply with { Id = call.Id });
         }
         else
         {
@@ -70,9 +70,9 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
     /// </summary>
     public void OnDaemonEnded(bool hasLeft)
     {
-        while (hasLeft && _calls.TryDequeue(out var last)) ApplyCall(last.Call);
+        while (hasLeft && _calls.TryDequeue(out var pendingCall)) ApplyCall(pendingCall.Call);
         _calls.Clear();
-        _lastFeed = null;
+        _lastFeedReply = null;
         _wasSlow = false;
         // As on Linux, closing the device feeds it one last time, and its timer keeps running.
         if (_isOpen) Feed();
@@ -136,7 +136,7 @@ internal sealed class Watchdog(World world, SimNode node) : IWorldPart
         var reply = isFailed && !_isResetting
             ? new PowerReply(call.Id, PowerOutcome.Failed, "input/output error")
             : new PowerReply(call.Id, ApplyCall(call), Reason: "");
-        _lastFeed = call.Action == PowerAction.KeepOn ? reply : null;
+        _lastFeedReply = call.Action == PowerAction.KeepOn ? reply : null;
         SendReply(component, reply);
         if (_calls.Count > 0) StartNextCall();
     }

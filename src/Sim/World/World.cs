@@ -34,7 +34,7 @@ internal sealed class World : IHostObserver
         RecordCache = new RecordDecodeCache(format);
         Choices = choices;
         Options = options;
-        Simulation = new Simulation(CreateSlotOrder(options.Reordering, choices));
+        Simulation = new Simulation(CreateReorderBuffer(options.Reordering, choices));
         Types = new EventTypeCache(options.Testbed);
         Trace = new Trace(window);
         CoverageCounter = new CoverageCounter(this);
@@ -221,7 +221,7 @@ internal sealed class World : IHostObserver
         Chronicle.Add(keyEvent);
     }
 
-    private static SlotInputBuffer? CreateSlotOrder(Reordering? reordering, IChoices choices) => reordering is null
+    private static SlotInputBuffer? CreateReorderBuffer(Reordering? reordering, IChoices choices) => reordering is null
         ? null
         : new SlotInputBuffer(reordering.Slot.Ticks, reordering.Order?.Invoke() ?? new RandomDeliveryOrder(choices));
 
@@ -253,7 +253,7 @@ internal sealed class World : IHostObserver
         else if (raised is LeaveProposed or LeaveDecided) Truth.DryRuns.OnLeave(node, raised is LeaveProposed);
         else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is Groups.GroupPrimaryFormed formed) Exemptions.Quorums.OnGroupPrimary(formed.Primary.Nodes);
-        else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
+        else if (raised is GoodbyeSaid) Nodes[node.Index].IsAboutToExit = true;
         // LifeOver ends the incarnation. If peers have refused it, Last is the incarnation number that they remember.
         else if (raised is LifeOver ending)
             Nodes[node.Index].RestartDaemon(ending.Why, (ending as IncarnationRefused)?.Last ?? 0);
@@ -283,7 +283,7 @@ internal sealed class World : IHostObserver
     {
         if (Options.HasFaultyPeer) return;
         var isConflictOfLogs = misbehaviour is { IsSenderAtFault: false, Message: Groups.SnapshotOffered };
-        if (isConflictOfLogs && Exemptions.Copies.IsDamaged) return;
+        if (isConflictOfLogs && Exemptions.ReplicaLag.IsDamaged) return;
         throw new InvariantViolation(
             $"{_roles[component]} drops a {misbehaviour.Message.GetType().Name} of a correct peer\n"
             + $"  with receiver = {node}, sender = {misbehaviour.Node}, message = {misbehaviour.Message}");

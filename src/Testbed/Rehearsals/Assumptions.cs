@@ -136,7 +136,7 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
     /// </summary>
     private bool HasFenceRaceWithoutDelay()
     {
-        var headStart = configuration.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(cluster.Cluster);
+        var headStart = configuration.Properties.PriorityFencingDelay + PairHeadStart.GetDefaultHeadStart(cluster.Cluster);
         return headStart == TimeSpan.Zero
             && configuration.Fencing.Any(CutsPower)
             && configuration.Fencing.All(each => each.LongestDelay + each.AgentDelay == TimeSpan.Zero);
@@ -149,7 +149,7 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
         // The power-off time includes the agent's own delay, which counts as part of the head start instead.
         var switchingTime = cluster.PowerOffTime(device) - device.AgentDelay;
         var headStart = configuration.Properties.PriorityFencingDelay
-            + PairHeadStart.GetDefault(cluster.Cluster)
+            + PairHeadStart.GetDefaultHeadStart(cluster.Cluster)
             + configuration.Fencing.Max(each => each.LongestDelay + each.AgentDelay);
         return switchingTime > headStart;
     }

@@ -80,7 +80,7 @@ internal sealed class RehearsedCluster
 
     /// <summary>How long a fault may go without an effect on a resource or a machine, if the devices work.</summary>
     public TimeSpan HoldTime =>
-        ReactionTime + Cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(Cluster)
+        ReactionTime + Cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefaultHeadStart(Cluster)
             + LongestFencingTime(device => device.IsWatchdog || device.IsKdump ? device.Timeout : PowerOffTime(device));
 
     /// <summary>How long a service may be down without any progress. Arbiters may hold its ticket back.</summary>

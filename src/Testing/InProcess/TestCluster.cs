@@ -56,7 +56,7 @@ public sealed class TestCluster : IDisposable
         ArgumentNullException.ThrowIfNull(configuration);
         var read = FileReader.Read(configuration, "the configuration", static (root, values) =>
             values.Mapping(root, "the configuration") is { } cluster
-                ? new ClusterReader(values, extraComponents: []).Read(cluster, "test", addressesNeeded: false)
+                ? new ClusterReader(values, extraComponents: []).Read(cluster, "test", isRealCluster: false)
                 : null);
         var parts = read.Value ?? throw new ScenarioException(string.Join('\n', read.Diagnostics));
         _configuration = SimulatedCluster.WithActualFenceScopes(parts.Configuration);

@@ -88,5 +88,5 @@ public sealed class StatusFactsTests
     }
 
     private static bool? Judge(string text, ClusterStatus status) =>
-        new StatusFacts(status.ToSnapshot()).Judge(text).Holds;
+        new StatusFacts(status.ToSnapshot()).EvaluateCondition(text).Holds;
 }

@@ -20,13 +20,13 @@ internal static class ConstraintFixes
             Also = [new(Guard, "model.Orders.All is []", "model.Orders.All is [] || ON")],
         },
         new("a-node-alone-ignores-orders", "instantiation", "Resources/Instantiation/StopPlan.cs",
-            "if (_waits[step.Index] is { } cached)",
-            "if (getIncomingEdges(step).Any() && ON) return WaitReason.None; if (_waits[step.Index] is { } cached)",
+            "if (_waitReasons[step.Index] is { } cached)",
+            "if (getIncomingEdges(step).Any() && ON) return WaitReason.None; if (_waitReasons[step.Index] is { } cached)",
             "A node without quorum stops everything at once.")
         { Breaks = ["S17"], Needs = Has("store") },
         new("a-node-alone-notifies-no-agent", "instantiation", "Resources/Instantiation/AgentCalls.cs",
-            "if (notices is { IsAnnounced: false })",
-            "if (notices is { IsAnnounced: false } && !ON)",
+            "if (notifications is { IsAnnounced: false })",
+            "if (notifications is { IsAnnounced: false } && !ON)",
             "A node without quorum demotes and stops without notifications.")
         { Breaks = ["S17"], Needs = Has("store") },
         new("a-failed-primary-loses-its-role", "instantiation", "Resources/Instantiation/LocalResource.cs",

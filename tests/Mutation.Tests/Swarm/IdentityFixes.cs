@@ -146,8 +146,8 @@ internal static class IdentityFixes
             Also =
             [
                 new("Groups/Quorum/ForgottenGroups.cs",
-                    "var wasRolledBack = view.WentBack.Contains(self);",
-                    "var wasRolledBack = view.WentBack.Contains(self) && !ON;"),
+                    "var wasStoreRolledBack = view.WentBack.Contains(self);",
+                    "var wasStoreRolledBack = view.WentBack.Contains(self) && !ON;"),
             ],
             Breaks = ["S3b", "L4", Trial.Assertion],
             Needs = run => Has(run, DiskFaultKind.RolledBack)
@@ -162,7 +162,7 @@ internal static class IdentityFixes
     [
         new("a-restored-copy-takes-the-arbiter", "arbiter", Served,
             "if (!isRecovery || IsSuperseded) return;",
-            "if (!(isRecovery || (generation < other.Generation && ON)) || IsSuperseded) return;",
+            "if (!(isRecovery || (generation < otherReport.Generation && ON)) || IsSuperseded) return;",
             "The higher generation of a restore drill ends the votes for production.")
         {
             Also = [new(Served, "|| IsRevivedBy(poll))", "|| (IsRevivedBy(poll) && !ON))")],
@@ -177,8 +177,8 @@ internal static class IdentityFixes
             Needs = run => HasArbiter(run) && Ends(run, "copy-cluster"),
         },
         new("a-copy-writes-to-the-quorum-disk", "quorum disk", Tenancy,
-            "Tenant = foreign.Length > 0 ? Tenant.Foreign",
-            "Tenant = foreign.Length > 0 ? ON ? Tenant.Own : Tenant.Foreign",
+            "Tenant = foreignSectors.Length > 0 ? Tenant.Foreign",
+            "Tenant = foreignSectors.Length > 0 ? ON ? Tenant.Own : Tenant.Foreign",
             "A restore drill overwrites the sectors of production.")
         {
             Breaks = ["S3", .. LosesQuorum],

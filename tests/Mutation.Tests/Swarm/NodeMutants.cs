@@ -13,12 +13,12 @@ internal static class NodeMutants
     public static IReadOnlyList<SwarmMutant> All { get; } =
     [
         new("a-stalled-node-suspects-its-peers", "liveness", Liveness,
-            "_peers.DiscountStall(timerDelay);",
-            "if (!ON) _peers.DiscountStall(timerDelay);",
+            "_failureDetector.DiscountStall(timerDelay);",
+            "if (!ON) _failureDetector.DiscountStall(timerDelay);",
             "The time for which the node itself stood still counts as silence of its peers.") { Escapes = true },
         new("a-departed-node-never-returns", "liveness", Liveness,
-            "_peers.Lossy.Contains(from));",
-            "_peers.Lossy.Contains(from)) with { HasDeparted = ON && peer.HasDeparted };",
+            "_failureDetector.Lossy.Contains(from));",
+            "_failureDetector.Lossy.Contains(from)) with { HasDeparted = ON && peer.HasDeparted };",
             "That a node has left is kept when the node starts again."),
         new("messages-for-an-earlier-life-are-taken", "communication", Link,
             "if (data.To != _incarnation || !members.Contains(from)) return;",
@@ -35,8 +35,8 @@ internal static class NodeMutants
             "A message that overtook others is kept when its stream ends, and is delivered in the next one.")
             { Escapes = true },
         new("an-epoch-is-promised-twice", "membership", Agreement,
-            "if (propose.Epoch <= promise.Epoch)",
-            "if (ON ? propose.Epoch < promise.Epoch : propose.Epoch <= promise.Epoch)",
+            "if (propose.Epoch <= acceptor.Epoch)",
+            "if (ON ? propose.Epoch < acceptor.Epoch : propose.Epoch <= acceptor.Epoch)",
             "A node accepts a second proposal with the epoch that it has promised to another proposer."),
         new("another-life-of-a-member-may-accept", "membership", Agreement,
             "if (proposal.Propose.LifeOf(from) != accept.Incarnation)",
@@ -51,8 +51,8 @@ internal static class NodeMutants
             "waitForAll || (!ON && node.Configuration.Quorum.WaitForAll))",
             "The option has an effect only in a two-node cluster."),
         new("a-member-on-an-empty-disk-votes", "quorum", Quorum,
-            "|| view.Nodes == _configured ?",
-            "|| ON || view.Nodes == _configured ?",
+            "|| view.Nodes == _configuredNodes ?",
+            "|| ON || view.Nodes == _configuredNodes ?",
             "A member whose disk was replaced votes before it has been told what it may have forgotten.")
             { Escapes = true },
         new("half-of-the-votes-is-enough", "quorum", "Nodes/Quorum/MajorityRule.cs",

@@ -44,8 +44,8 @@ internal static class QuorumMutants
             "The last node that reaches the arbiter wins, although others have gone on without it.")
             { Breaks = Safety, Needs = Sets("quorum.device.algorithm", "lms") },
         new("a-claimant-reads-only-its-own-ledger", "quorum disk", "Nodes/Witness/QuorumDiskLink.cs",
-            "each => each.Identity == identity)",
-            "each => each.Identity == identity && (each.Accepted % NodeSet.Capacity == self.Index || !ON))",
+            "register => register.Identity == identity)",
+            "register => register.Identity == identity && (register.Accepted % NodeSet.Capacity == self.Index || !ON))",
             "The grants in the sectors of other nodes are ignored.")
             { Breaks = Safety, Needs = Sets("quorum.disk.device") },
     ];

@@ -128,8 +128,8 @@ internal static class RevertedFixes
             "A client that waited is told of a grant that the log has taken back.")
             { Breaks = ["S7"], Needs = run => Plays(run, "state-holder") && IsUnfenced(run) },
         new("an-election-waits-for-fencing-that-is-off", "state", "Groups/State/StateHolds.cs",
-            "laterActions.Count > 0",
-            "laterActions.Count > 0 && !ON",
+            "secondCommandActions.Count > 0",
+            "secondCommandActions.Count > 0 && !ON",
             "Without fencing, the client of a lost node stays the leader.")
             { Breaks = ["L3"], Needs = run => HasHolders(run) && IsUnfenced(run) },
     ];

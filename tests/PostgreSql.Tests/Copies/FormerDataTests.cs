@@ -46,9 +46,9 @@ public sealed class FormerDataTests : IDisposable
     [InlineData(true, 0)]
     public void Data_outlasts_the_copy_unless_the_source_has_all_of_it(bool isOnlyBehind, int left)
     {
-        _former.Clear(isOnlyBehind);
+        _former.MoveDataAway(isOnlyBehind);
         // After a power loss the keeper no longer knows why it has begun.
-        Assert.Equal(_root.At("wal"), _former.Clear(isMerelyOutdated: false).WalLink);
+        Assert.Equal(_root.At("wal"), _former.MoveDataAway(isMerelyOutdated: false).WalLink);
         Assert.Equal([_paths.Wal], Directory.GetFileSystemEntries(_paths.Data));
         Assert.All(["wal", "space"], each => Assert.Empty(Directory.GetFileSystemEntries(_root.At(each))));
         Assert.Equal(3, Saved);
@@ -61,9 +61,9 @@ public sealed class FormerDataTests : IDisposable
     [InlineData("data/global/pg_control", 4)]
     public void Half_a_copy_is_deleted_but_a_restored_backup_is_not(string file, int saved)
     {
-        (_former.Clear(isMerelyOutdated: false) with { Stage = RebuildStage.Copying }).Write(_paths);
+        (_former.MoveDataAway(isMerelyOutdated: false) with { Stage = RebuildStage.Copying }).Write(_paths);
         Put($"data/base/5/{Rows}", file);
-        _former.Clear(isMerelyOutdated: false);
+        _former.MoveDataAway(isMerelyOutdated: false);
         Assert.Equal(saved, Saved);
     }
 
@@ -71,7 +71,7 @@ public sealed class FormerDataTests : IDisposable
     public void A_new_copy_leaves_the_operators_files_in_place()
     {
         Put(Operators);
-        _former.Clear(isMerelyOutdated: true);
+        _former.MoveDataAway(isMerelyOutdated: true);
         _former.FinishRebuild();
         Assert.Equal(Operators.Append("data.ocf/PG_VERSION").Order(), Files);
     }
@@ -97,7 +97,7 @@ public sealed class FormerDataTests : IDisposable
     {
         Put(Operators);
         Stage();
-        _former.Clear(isMerelyOutdated: false);
+        _former.MoveDataAway(isMerelyOutdated: false);
         _former.FinishRebuild();
         Assert.Equal(Operators.Append("data.ocf/PG_VERSION").Order(), Files);
     }
@@ -109,7 +109,7 @@ public sealed class FormerDataTests : IDisposable
         Directory.Move(_paths.Data, _paths.InHome("outdated/1/data"));
         File.WriteAllText(_paths.InHome("unfinished"), $"Copying\n0\n\n{_root.At("wal")}\n{_root.At("space")}");
         _former.RestoreOperatorFiles();
-        _former.Clear(isMerelyOutdated: false);
+        _former.MoveDataAway(isMerelyOutdated: false);
         Put($"data/pg_wal/{Rows}");
         _former.FinishRebuild();
         Assert.Equal(0, Saved);
@@ -129,7 +129,7 @@ public sealed class FormerDataTests : IDisposable
         var note = $"1\n0\n0\n0\n{aside}\n";
         File.WriteAllText(_paths.InHome("replacement"), note + "on");
         if (moment != "before the data has moved")
-            (_former.Clear(isMerelyOutdated: false, aside) with { Stage = RebuildStage.Copying }).Write(_paths);
+            (_former.MoveDataAway(isMerelyOutdated: false, aside) with { Stage = RebuildStage.Copying }).Write(_paths);
         if (moment == "with half of the new data")
             Put("data/base/7/1", "wal/000000090000000000000001", "space/PG_15_1/7/1");
         if (moment == "while the former data returns")

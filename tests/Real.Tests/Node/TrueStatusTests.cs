@@ -224,7 +224,7 @@ public sealed class TrueStatusTests : ChangingCluster
     {
         using var limit = new CancellationTokenSource(Polling.Limit);
         foreach (var node in Nodes.Keys)
-            while ((await FactsAsync(node)).Judge(condition) is (not true, var why))
+            while ((await FactsAsync(node)).EvaluateCondition(condition) is (not true, var why))
             {
                 Assert.False(limit.IsCancellationRequested, $"{node}: {why}\n{string.Join('\n', Nodes.Values)}");
                 await Task.Delay(100);
@@ -232,10 +232,10 @@ public sealed class TrueStatusTests : ChangingCluster
     }
 
     private async Task<bool?> JudgeAsync(string condition) =>
-        (await FactsAsync(Nodes.Keys.First())).Judge(condition).Holds;
+        (await FactsAsync(Nodes.Keys.First())).EvaluateCondition(condition).Holds;
 
     private async Task<int> ValueAsync(string number) =>
-        int.Parse((await FactsAsync("a")).Judge($"{number} > 0").Explanation.Split(' ')[^1], null);
+        int.Parse((await FactsAsync("a")).EvaluateCondition($"{number} > 0").Explanation.Split(' ')[^1], null);
 
     private async Task<StatusFacts> FactsAsync(string node) =>
         new((await ClusterStatus.GetWithFactsAsync(new Cluster(Folder.At($"{node}.sock")), "", default)).ToSnapshot());

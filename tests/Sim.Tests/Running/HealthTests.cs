@@ -187,7 +187,7 @@ public sealed class HealthTests
     {
         var trial = Settle($"{Three}, {App}", steps);
         foreach (var node in trial.World.Nodes.Where(each => each.IsRunning))
-            Assert.Equal(holds, new StatusFacts(Snapshot(trial, node)).Judge(condition).Holds);
+            Assert.Equal(holds, new StatusFacts(Snapshot(trial, node)).EvaluateCondition(condition).Holds);
     }
 
     private static ClusterSnapshot Snapshot(SurvivalTrial trial, SimNode node) => ClusterSnapshot.Join(

@@ -95,7 +95,7 @@ public sealed class SurvivalSwarmTests(ITestOutputHelper output)
         {
             case <= DeadDevice when world.FenceDevices.Count > 0:
                 world.FenceDevices[random.Next(world.FenceDevices.Count)]
-                    .Add(new(DeviceFaultKind.Error, null, SpanDistribution.Zero));
+                    .AddFault(new(DeviceFaultKind.Error, null, SpanDistribution.Zero));
                 trial.Run(TimeSpan.FromMinutes(2));
                 break;
             case 2:

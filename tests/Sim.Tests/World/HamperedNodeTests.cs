@@ -92,12 +92,12 @@ public sealed class HamperedNodeTests
         toys.Run(TimeSpan.FromMilliseconds(500));
         toys.Node(0).Suspend();
         toys.Run(TimeSpan.FromMinutes(10));
-        Assert.True(toys.World.Truth.IsActive(0, new NodeId(0)));
+        Assert.True(toys.World.Truth.IsPresent(0, new NodeId(0)));
         toys.Node(0).Wake();
         toys.Run(TimeSpan.FromMilliseconds(400));
-        Assert.True(toys.World.Truth.IsActive(0, new NodeId(0)));
+        Assert.True(toys.World.Truth.IsPresent(0, new NodeId(0)));
         toys.Run(TimeSpan.FromMilliseconds(200));
-        Assert.False(toys.World.Truth.IsActive(0, new NodeId(0)));
+        Assert.False(toys.World.Truth.IsPresent(0, new NodeId(0)));
     }
 
     [Fact]

@@ -197,7 +197,7 @@ public sealed class SimAgentsTests
         toys.Poke(0, new Do(effects => effects.Ask(call)));
     }
 
-    private static bool IsActive(ToyWorld toys) => toys.World.Truth.IsActive(0, new NodeId(0));
+    private static bool IsActive(ToyWorld toys) => toys.World.Truth.IsPresent(0, new NodeId(0));
 
     private static List<AgentReply> Replies(ToyWorld toys) =>
         [.. toys.Toys[0].Heard.Select(heard => heard.Event).OfType<AgentReply>()];

@@ -73,7 +73,7 @@ public sealed class SimPowerTests
         DeviceFaultKind how, PowerOutcome answer, bool keepsPower)
     {
         var toys = Begin();
-        toys.World.FenceDevices[0].Add(new DeviceFault(how, 1, SpanDistribution.Fixed(TimeSpan.FromSeconds(8))));
+        toys.World.FenceDevices[0].AddFault(new DeviceFault(how, 1, SpanDistribution.Fixed(TimeSpan.FromSeconds(8))));
         Shoot(toys, 0, 1);
         toys.Run(TimeSpan.FromSeconds(7.9));
         Assert.True(toys.Node(1).HasPower);
@@ -106,7 +106,7 @@ public sealed class SimPowerTests
         {
             var toys = Begin(seed);
             var slow = new DeviceFault(DeviceFaultKind.Slow, null, SpanDistribution.Fixed(TimeSpan.FromSeconds(12)));
-            toys.World.FenceDevices[0].Add(slow);
+            toys.World.FenceDevices[0].AddFault(slow);
             Shoot(toys, 0, 1);
             toys.Run(TimeSpan.FromSeconds(11));
             Assert.Equal([PowerOutcome.Unknown], Answers(toys, 0));
@@ -182,7 +182,7 @@ public sealed class SimPowerTests
     }
 
     private static void Break(ToyWorld toys, DeviceFaultKind how, int takes = 0) =>
-        toys.World.FenceDevices[0].Add(new DeviceFault(how, null, SpanDistribution.Fixed(TimeSpan.FromSeconds(takes))));
+        toys.World.FenceDevices[0].AddFault(new DeviceFault(how, null, SpanDistribution.Fixed(TimeSpan.FromSeconds(takes))));
 
     private static ToyWorld Begin(ulong seed = 1, int nodes = 2)
     {

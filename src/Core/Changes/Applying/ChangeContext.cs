@@ -96,7 +96,7 @@ internal sealed class ChangeContext(ComponentContext node, RestartSettingsFinder
     /// <summary>
     /// Records what the event reports about the cluster's identity, its rivals or the replicated state.
     /// </summary>
-    public void ApplyIdentityEvent(Event @event)
+    public void RecordIdentityOrState(Event @event)
     {
         if (@event is Started started)
         {

@@ -51,7 +51,7 @@ internal sealed class KeyStepRelay(ChangeContext context, RevisionFollower follo
     /// <param name="onResult">Called exactly once with the result, even if the node does not answer.</param>
     public void Send(NodeId? node, KeyStep step, Effects effects, Action<KeyResult, Effects> onResult)
     {
-        if (FindRefusal(node) is { } refusal)
+        if (FindReasonNotToSend(node) is { } refusal)
         {
             onResult(refusal, effects);
             return;
@@ -75,7 +75,7 @@ internal sealed class KeyStepRelay(ChangeContext context, RevisionFollower follo
         (result, laterEffects) => laterEffects.Answer(request.Call, new KeyStepEnded(result)));
 
     /// <summary>Returns why no step can be sent to the node now, or null if one can.</summary>
-    private KeyResult? FindRefusal(NodeId? node)
+    private KeyResult? FindReasonNotToSend(NodeId? node)
     {
         if (context.IsRemote) return new("a remote node only runs resources: ask on a member", Arbiters: []);
         if (!context.IsQuorate) return CreateTransientFailure("this node has no quorum");

@@ -55,7 +55,7 @@ internal sealed class RemovalGuard(ChangeContext context)
 
     // The last notification from the membership protocol, or null before the first. It has two parts: the nodes that
     // would join in views that this node has accepted but not installed yet, and the id of the installed view.
-    private JoinersPromised? _promisedJoiners;
+    private JoinersPromised? _lastJoinersNotification;
 
     /// <summary>Whether removal proofs are requested, stored and accepted.</summary>
     private bool UsesProofs =>
@@ -72,7 +72,7 @@ internal sealed class RemovalGuard(ChangeContext context)
                 _lastSettledChange = settled.Change;
                 break;
             case JoinersPromised promised:
-                _promisedJoiners = promised;
+                _lastJoinersNotification = promised;
                 break;
             case RemovalProofWanted request:
                 OnProofRequest(input.From, request, effects);
@@ -190,7 +190,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// Makes this node leave when a peer reports its removal. The report is ignored if this node knows a later
     /// revision, which may have added it again.
     /// </summary>
-    public void OnSelfRemoved(NodeId from, NodeRemoved removed, ulong newestRevision, Effects effects)
+    public void OnOwnRemovalReported(NodeId from, NodeRemoved removed, ulong newestRevision, Effects effects)
     {
         // A member accepts the report only from a node of its view. A remote node accepts it from any sender, because
         // it has no view while it is not attached, although the sender's view may include it.
@@ -255,7 +255,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     /// </summary>
     private bool MayBeInAcceptedView(NodeSet nodes)
     {
-        if (nodes.IsEmpty || _promisedJoiners is not var (joiners, installed)) return false;
+        if (nodes.IsEmpty || _lastJoinersNotification is not var (joiners, installed)) return false;
         // If membership has installed a newer view than the context knows, that view may include any node.
         return joiners.Overlaps(nodes) || installed.CompareTo(context.View?.Id ?? ViewId.None) > 0;
     }

@@ -217,7 +217,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     /// Returns the settings whose old values a node must never use again after a change, not even briefly after a
     /// restart. A revision that changes one of them must be written to the cluster file at once.
     /// </summary>
-    private static IEnumerable<Setting> GetIrreversibleSettings(ClusterConfiguration cluster) =>
+    private static IEnumerable<Setting> GetSettingsNeedingImmediateWrite(ClusterConfiguration cluster) =>
         SettingList.Of(cluster).All.Where(each => each.Path.Split('.')[0]
             is "nodes" or "networks" or "quorum" or "timing" or "tickets" or "fencing" or "fencing-topology");
 
@@ -258,12 +258,12 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         if (context.IsRemote) _canApplyLive &= context.GetSettingsRequiringRestart(file.Cluster).Count == 0;
         // The progress message names the settings that cause a restart. If a live change is still possible here, then
         // the only remaining cause is a changed key, which is tested next.
-        var settings =
+        var restartCauses =
             _canApplyLive ? "key-file" : string.Join(", ", context.GetSettingsRequiringRestart(file.Cluster));
         // The sessions with the peers survive only if their key stays valid.
         _canApplyLive &= keepsKey;
         var action =
-            _canApplyLive ? "applies it and goes on" : $"starts again with it, for {settings}; resources go on";
+            _canApplyLive ? "applies it and goes on" : $"starts again with it, for {restartCauses}; resources go on";
         effects.Raise(new RevisionProgress($"{current}, by {file.By}: this node {action}"));
         if (TryStartInstall(current, file, effects)) return;
         AwaitRemoval(file, effects);
@@ -315,7 +315,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         // write must not be postponed if votes, devices, addresses or keys change.
         var keepsAllKeys = RunningFile is { } running && running.KeyFiles.SequenceEqual(file.KeyFiles);
         var mayWriteLater = _canApplyLive && keepsAllKeys
-            && GetIrreversibleSettings(context.Configuration).SequenceEqual(GetIrreversibleSettings(next));
+            && GetSettingsNeedingImmediateWrite(context.Configuration).SequenceEqual(GetSettingsNeedingImmediateWrite(next));
         effects.Ask(new InstallRevision(
             EnterPhase(Phase.Installing), file, next, _canApplyLive) { MayWriteLater = mayWriteLater });
     }

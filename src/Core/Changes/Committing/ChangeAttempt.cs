@@ -60,7 +60,7 @@ internal sealed class ChangeAttempt(
     private IReadOnlyList<string> _settingsRequiringRestart = [];
 
     // The running configuration on which the checks rely. The attempt is void if it is replaced.
-    private ClusterConfiguration? _baseConfiguration;
+    private ClusterConfiguration? _checkedAgainstConfiguration;
 
     // The id of the call to this node's host (such as parsing a file) whose reply is outstanding, or null.
     private long? _awaitedCallId;
@@ -174,7 +174,7 @@ internal sealed class ChangeAttempt(
         if (Answer is not null || IsInvalidated || MayHaveCommitted) return;
         var hasViewChanged = _canCommit && context.View?.Id != _view;
         var hasConfigurationChanged =
-            _baseConfiguration is not null && !ReferenceEquals(_baseConfiguration, context.Configuration);
+            _checkedAgainstConfiguration is not null && !ReferenceEquals(_checkedAgainstConfiguration, context.Configuration);
         IsInvalidated = hasViewChanged || hasConfigurationChanged;
         if (IsInvalidated || IsWaiting) return;
         if (_file is not { } file || follower.RunningFile is not { } running) return;
@@ -186,7 +186,7 @@ internal sealed class ChangeAttempt(
             return;
         }
 
-        _baseConfiguration = context.Configuration;
+        _checkedAgainstConfiguration = context.Configuration;
         var lastParsedRevision = _unappliedRevisions.Count > 0 ? _unappliedRevisions[^1].Number : context.Revision;
         var nextRevision = history.Numbers.FirstOrDefault(each => each > lastParsedRevision);
         var hasUnparsedRevision = nextRevision > 0;
@@ -218,7 +218,7 @@ internal sealed class ChangeAttempt(
     {
         if (_hasRequestedModeCopy || !(running.HasCommandedModes || file.HasCommandedModes)) return false;
         _hasRequestedModeCopy = true;
-        _baseConfiguration = context.Configuration;
+        _checkedAgainstConfiguration = context.Configuration;
         StartCall(new KeepModes(context.NextId(), file.Content, running.Content), effects);
         return true;
     }
@@ -240,7 +240,7 @@ internal sealed class ChangeAttempt(
     {
         if (DeviceCorrectedConfiguration is not null || context.UnfencedPeer.IsEmpty) return;
         if (DeviceCorrection.ApplyCorrections(context.Configuration, file.Cluster) is not { } corrected) return;
-        _baseConfiguration = context.Configuration;
+        _checkedAgainstConfiguration = context.Configuration;
         if (CheckExpectedRevision() && TryPassChecks(running, file, effects)) DeviceCorrectedConfiguration = corrected;
     }
 
@@ -283,7 +283,7 @@ internal sealed class ChangeAttempt(
             return false;
         }
 
-        DecideUnlessCommittable(inspected);
+        DecideIfRefusedOrDryRun(inspected);
         if (Answer is not null) return false;
         var addsNodes = !context.Configuration.AllNodes.Contains(file.Cluster.AllNodes);
         var needsLearnerCheck = _learnerCheck is null && context.Level >= FeatureLevel.Stages && addsNodes;
@@ -341,10 +341,10 @@ internal sealed class ChangeAttempt(
         if (_inspection is not null) return _inspection;
         var resources =
             request.SkipsAgents ? [] : ChangeRules.FindRedefinedResources(context.Configuration, file.Cluster);
-        var key = ChangeRules.FindRemainingKeyIndex(running, file);
+        var remainingKeyIndex = ChangeRules.FindRemainingKeyIndex(running, file);
         // With nothing to inspect, the result is empty and needs no call.
-        if (resources.Count == 0 && key is null) return new ChangeInspected(Id: 0, ParameterErrors: [], NodeSet.Empty);
-        StartCall(new InspectChange(context.NextId(), resources, key), effects);
+        if (resources.Count == 0 && remainingKeyIndex is null) return new ChangeInspected(Id: 0, ParameterErrors: [], NodeSet.Empty);
+        StartCall(new InspectChange(context.NextId(), resources, remainingKeyIndex), effects);
         return null;
     }
 
@@ -384,7 +384,7 @@ internal sealed class ChangeAttempt(
     }
 
     /// <summary>Decides the request if it must be refused or is a dry run. Otherwise it may be committed.</summary>
-    private void DecideUnlessCommittable(ChangeInspected inspected)
+    private void DecideIfRefusedOrDryRun(ChangeInspected inspected)
     {
         if (!_canCommit)
             Refuse(ChangeOutcome.Unavailable, context is { IsQuorate: true, Level: < FeatureLevel.ReplicatedState }

@@ -95,7 +95,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
                 // Fail a step of a procedure instead of retrying it, or starting it in a later view. In that view
                 // another member may be driving the procedure, and may already have ended it.
                 var isRetry = _attempt is not null;
-                var hasViewChanged = first.View != context.View?.Id;
+                var hasViewChanged = first.ArrivalView != context.View?.Id;
                 if (first.Request.IsProcedureStep && (isRetry || hasViewChanged))
                 {
                     CompleteChange(
@@ -127,10 +127,10 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
         var index = _changes.FindIndex(each => each.TimerId == id);
         if (index < 0) return;
         var attempt = index == 0 ? _attempt : null;
-        var isUnknown = attempt is not null && (_mayHaveCommitted || attempt.MayHaveCommitted);
+        var isOutcomeUnknown = attempt is not null && (_mayHaveCommitted || attempt.MayHaveCommitted);
         var reason = $"timed out: {attempt?.WaitReason ?? "earlier changes are under way"}";
         CompleteChange(index,
-            CreateFailure(context, isUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, reason), effects);
+            CreateFailure(context, isOutcomeUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, reason), effects);
     }
 
     /// <summary>
@@ -159,7 +159,7 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
 
     /// <summary>A queued request, with the id of its timeout timer and the view in which it arrived.</summary>
     private sealed record Waiting(
-        long TimerId, ViewId? View, ChangeConfiguration Request, Action<ChangeDecided>? OnDecided)
+        long TimerId, ViewId? ArrivalView, ChangeConfiguration Request, Action<ChangeDecided>? OnDecided)
     {
         public void SendAnswer(ChangeDecided answer, Effects effects)
         {

@@ -97,9 +97,9 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// Checks the file against a committed revision that this node has not applied yet, such as a removal. Other nodes
     /// may already run that revision.
     /// </summary>
-    public IEnumerable<Objection> CheckAgainstUnappliedRevision(ulong number, ClusterConfiguration? other)
+    public IEnumerable<Objection> CheckAgainstUnappliedRevision(ulong number, ClusterConfiguration? unapplied)
     {
-        if (other is not null && VoteChange.CanSplit(other, next))
+        if (unapplied is not null && VoteChange.CanSplit(unapplied, next))
             yield return new Objection(
                 $"some nodes could have quorum by change {number} while others have it by this file; " +
                 "wait until that change is in force, or roll it back first");
@@ -253,7 +253,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             if (FindPairObjection() is { } objection) yield return objection;
         }
         else if (context.IsQuorate
-            && QuorumForecast.IsLostByChange(_current, next, context.Quorum, context.PresentNodes))
+            && QuorumForecast.WouldChangeCostQuorum(_current, next, context.Quorum, context.PresentNodes))
         {
             yield return QuorumLossObjection;
         }
@@ -358,13 +358,13 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         if (KernelDlm.ExplainWeakFencing(next) is { } reason && KernelDlm.ExplainWeakFencing(_current) is null)
             yield return new Objection(reason);
         if (_current.Resources.FirstOrDefault(KernelDlm.IsController) is not { } dlm) yield break;
-        string? trigger = null;
-        if (context.GetSettingsRequiringRestart(next).Count > 0) trigger = "the restart of all nodes";
+        string? blockingEvent = null;
+        if (context.GetSettingsRequiringRestart(next).Count > 0) blockingEvent = "the restart of all nodes";
         else if (next.Properties.IsFencingDisarmed && !_current.Properties.IsFencingDisarmed)
-            trigger = "an outage of the network";
-        if (trigger is not null)
+            blockingEvent = "an outage of the network";
+        if (blockingEvent is not null)
             yield return new Objection(
-                $"after {trigger} the kernel's DLM would block until its nodes are fenced; force the change after: "
+                $"after {blockingEvent} the kernel's DLM would block until its nodes are fenced; force the change after: "
                 + $"ocf resource disable {dlm.Id}", CanBeForced: true);
     }
 
@@ -402,8 +402,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             // In a two-node cluster, an absent peer does not learn of the change. If that peer may start alone, it
             // would treat this node as reset after the timeout of the old watchdog.
             var isPeerAbsent = !context.PresentNodes.Contains(_current.MemberNodes);
-            var mayAbsentPeerRelyOnIt = isPresent && hasWatchdog && PairRules.MayStartAlone(_current) && isPeerAbsent;
-            return mayAbsentPeerRelyOnIt
+            var mayAbsentPeerRelyOnOldWatchdog = isPresent && hasWatchdog && PairRules.MayStartAlone(_current) && isPeerAbsent;
+            return mayAbsentPeerRelyOnOldWatchdog
                 ? new Objection($"'{name}' would be reset, because its peer may rely on its present watchdog; "
                     + "first bring the peer back", CanBeForced: true)
                 : null;

@@ -34,19 +34,19 @@ internal static class DeviceCorrection
     /// </summary>
     private static FencingDevice CorrectDevice(FencingDevice current, ClusterConfiguration file)
     {
-        var next = file.Fencing.FirstOrDefault(each => each.Id == current.Id);
-        if (next is null || next.IsWatchdog || current.IsWatchdog) return current;
+        var requested = file.Fencing.FirstOrDefault(each => each.Id == current.Id);
+        if (requested is null || requested.IsWatchdog || current.IsWatchdog) return current;
         // Cuts is the device's fencing scope: whether it cuts a node's power, network or storage.
         var isSameKind =
-            (current.Cuts, current.IsHeuristic, current.IsKdump) == (next.Cuts, next.IsHeuristic, next.IsKdump);
+            (current.Cuts, current.IsHeuristic, current.IsKdump) == (requested.Cuts, requested.IsHeuristic, requested.IsKdump);
         // Parameters meant for other targets could power off the wrong machine and report the peer as fenced.
-        if (!isSameKind || current.Targets != next.Targets || !current.Resources.SequenceEqual(next.Resources))
+        if (!isSameKind || current.Targets != requested.Targets || !current.Resources.SequenceEqual(requested.Resources))
             return current;
         var hasChanged =
-            current.Agent != next.Agent || current.Timeout != next.Timeout
-                || !current.Parameters.SequenceEqual(next.Parameters);
+            current.Agent != requested.Agent || current.Timeout != requested.Timeout
+                || !current.Parameters.SequenceEqual(requested.Parameters);
         return hasChanged
-            ? current with { Agent = next.Agent, Parameters = next.Parameters, Timeout = next.Timeout }
+            ? current with { Agent = requested.Agent, Parameters = requested.Parameters, Timeout = requested.Timeout }
             : current;
     }
 }

@@ -82,9 +82,9 @@ internal sealed class RenameRules(ChangeContext context, ClusterConfiguration ne
 
         if (context.Level < FeatureLevel.Renames) yield break;
         // Record which groups inherit operator commands, in as many parts as the size limit of one write demands.
-        foreach (var (part, heirs) in _groupSuccessors.Chunk(Regrouping.MaxHeirs).Index())
+        foreach (var (part, successors) in _groupSuccessors.Chunk(Regrouping.MaxHeirs).Index())
             yield return StateCommand.Of(
-                DecisionLog.BuildRegroupingWrite(new(revision, Regrouping.ComputeIdHash(next), heirs), part));
+                DecisionLog.BuildRegroupingWrite(new(revision, Regrouping.ComputeIdHash(next), successors), part));
     }
 
     private ClusterEntry FindAttributeEntry(AttributeName name) =>

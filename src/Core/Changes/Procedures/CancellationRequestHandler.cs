@@ -10,38 +10,38 @@ namespace Ocf.Changes;
 internal sealed class CancellationRequestHandler(
     ChangeContext context, RevisionFollower follower, ProcedureDriver driver)
 {
-    private readonly List<Call> _calls = [];
+    private readonly List<Call> _pendingCancellations = [];
 
-    public int Count => _calls.Count;
+    public int Count => _pendingCancellations.Count;
 
     public void Step(in Input input, Effects effects)
     {
         if (input.Event is CancelProcedure request) OnRequest(request, effects);
-        if (input.Event is not ChangeTimer timer || _calls.Find(each => each.TimerId == timer.Id) is not { } call)
+        if (input.Event is not ChangeTimer timer || _pendingCancellations.Find(each => each.TimerId == timer.Id) is not { } cancellation)
             return;
-        CompleteCall(
-            call, CreateAnswer(ChangeOutcome.Unknown, $"timed out: '{call.Goal.Command}' has not ended yet"), effects);
+        CompleteCancellation(
+            cancellation, CreateAnswer(ChangeOutcome.Unknown, $"timed out: '{cancellation.Goal.Command}' has not ended yet"), effects);
     }
 
     public void Advance(Effects effects)
     {
-        if (_calls.Count == 0) return;
-        foreach (var call in _calls.ToArray())
-            if (AdvanceCall(call, effects) is { } answer)
-                CompleteCall(call, answer, effects);
+        if (_pendingCancellations.Count == 0) return;
+        foreach (var cancellation in _pendingCancellations.ToArray())
+            if (AdvanceCancellation(cancellation, effects) is { } answer)
+                CompleteCancellation(cancellation, answer, effects);
     }
 
     private void OnRequest(CancelProcedure request, Effects effects)
     {
-        var answer = ChangeQueue.FindRefusal(context, request.Timeout, Count) ?? FindClusterRefusal();
-        if (answer is not null || driver.LatestProcedure is not { IsOpen: true } openProcedure)
+        var refusal = ChangeQueue.FindRefusal(context, request.Timeout, Count) ?? FindClusterRefusal();
+        if (refusal is not null || driver.LatestProcedure is not { IsOpen: true } openProcedure)
         {
-            effects.Answer(request.Call, answer ?? CreateAnswer(ChangeOutcome.Unchanged, "no procedure is under way"));
+            effects.Answer(request.Call, refusal ?? CreateAnswer(ChangeOutcome.Unchanged, "no procedure is under way"));
             return;
         }
 
-        _calls.Add(new Call(request, openProcedure.Goal, context.NextId()));
-        effects.After(request.Timeout, new ChangeTimer(_calls[^1].TimerId));
+        _pendingCancellations.Add(new Call(request, openProcedure.Goal, context.NextId()));
+        effects.After(request.Timeout, new ChangeTimer(_pendingCancellations[^1].TimerId));
     }
 
     /// <summary>Returns the refusal if the cluster cannot cancel anything now; else null.</summary>
@@ -55,20 +55,20 @@ internal sealed class CancellationRequestHandler(
     }
 
     /// <summary>Advances one cancellation. Returns its answer, or null while it must wait.</summary>
-    private ChangeDecided? AdvanceCall(Call call, Effects effects)
+    private ChangeDecided? AdvanceCancellation(Call cancellation, Effects effects)
     {
-        var command = call.Goal.Command;
-        if (driver.LatestProcedure is not { } procedure || procedure.Goal != call.Goal)
+        var command = cancellation.Goal.Command;
+        if (driver.LatestProcedure is not { } procedure || procedure.Goal != cancellation.Goal)
             return CreateAnswer(ChangeOutcome.Unknown, $"another procedure has followed '{command}'; see 'ocf status'");
         if (procedure.State == ProcedureState.Done)
             return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has finished");
         if (!procedure.IsOpen)
-            return CreateAnswer(ChangeOutcome.Committed, $"'{command}' is cancelled{GetFollowUpAdvice(call.Goal)}");
+            return CreateAnswer(ChangeOutcome.Committed, $"'{command}' is cancelled{GetFollowUpAdvice(cancellation.Goal)}");
         // CanCancel depends on the running file, so wait until that file is read and no revision is being applied.
         if (follower.RunningFile is null || !follower.IsIdleOrAwaitingRemoval) return null;
         if (!driver.CanCancel)
             return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has changed the configuration, and has to finish");
-        if (call.Request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, $"'{command}' would be cancelled");
+        if (cancellation.Request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, $"'{command}' would be cancelled");
         // Store the mark unless it is there already, or cannot be written yet. Then wait for the driver to act on it.
         if (!procedure.IsCancelled && !driver.IsStoring && context.IsStateCurrent)
             driver.Store(procedure with { IsCancelled = true }, effects);
@@ -78,10 +78,10 @@ internal sealed class CancellationRequestHandler(
     private static string GetFollowUpAdvice(ProcedureGoal goal) =>
         goal.Kind == ProcedureKind.RemoveNode ? $"; start {goal.Name} again if it has left" : "";
 
-    private void CompleteCall(Call call, ChangeDecided answer, Effects effects)
+    private void CompleteCancellation(Call cancellation, ChangeDecided answer, Effects effects)
     {
-        _calls.Remove(call);
-        effects.Answer(call.Request.Call, answer);
+        _pendingCancellations.Remove(cancellation);
+        effects.Answer(cancellation.Request.Call, answer);
     }
 
     private ChangeDecided CreateAnswer(ChangeOutcome outcome, string text) =>

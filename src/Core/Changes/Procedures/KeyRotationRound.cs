@@ -44,37 +44,37 @@ internal sealed class KeyRotationRound(
 
     protected override RoundResult? Run(ParsedFile running, Effects effects)
     {
-        if (running.KeyFiles is not [var key, ..])
+        if (running.KeyFiles is not [var currentKey, ..])
             return EndWithReason(RoundResult.Refused, "the cluster file names no key");
         // Keys are identified by the paths of their files. The first file holds the current key, and a second one the
         // previous key. Goal.NewKey is empty unless the operator has supplied a key; the round then generates one.
-        var isFirstStep = key == Goal.OldKey && key != Goal.NewKey;
+        var isFirstStep = currentKey == Goal.OldKey && currentKey != Goal.NewKey;
         var hasBothKeys = running.KeyFiles.Count > 1;
         var isNewKeySupplied = Goal.NewKey != "";
-        var wantsAnotherKey = isFirstStep || (isNewKeySupplied && Goal.NewKey != key);
+        var wantsAnotherKey = isFirstStep || (isNewKeySupplied && Goal.NewKey != currentKey);
         if (hasBothKeys && wantsAnotherKey)
             return EndWithReason(
-                RoundResult.Refused, $"the rotation to {key} is unfinished; first run it again without --key");
+                RoundResult.Refused, $"the rotation to {currentKey} is unfinished; first run it again without --key");
         // Once the first revision is committed the rotation must finish, so an obstacle then only delays it.
         var resultOnObstacle = isFirstStep || IsCheck ? RoundResult.Blocked : RoundResult.Again;
-        if (RunOnAllNodes(KeyAction.Inspect, file: "", effects) is not { } reports) return null;
-        if (DescribeFailures(reports) is { } failure)
+        if (RunOnAllNodes(KeyAction.Inspect, file: "", effects) is not { } inspections) return null;
+        if (DescribeFailures(inspections) is { } failure)
         {
-            var shouldRepeatCheck = IsCheck && reports.Any(each => each.IsTransient);
+            var shouldRepeatCheck = IsCheck && inspections.Any(each => each.IsTransient);
             return EndWithReason(shouldRepeatCheck ? RoundResult.Again : resultOnObstacle, failure);
         }
 
         Remarks.Clear();
         Remarks.AddRange(FindAbsentNodeObjections());
         var checksRotationInProgress = IsCheck && !isFirstStep;
-        if (!checksRotationInProgress) Remarks.AddRange(FindUnreachedArbiterObjections(reports, isFirstStep));
+        if (!checksRotationInProgress) Remarks.AddRange(FindUnreachedArbiterObjections(inspections, isFirstStep));
         if (HasBlockingObjection) return resultOnObstacle;
         // A check goes on only to validate the first revision, which it can do only if the new key exists already.
         var canValidateFirstRevision = isFirstStep && isNewKeySupplied;
         if (IsCheck && !canValidateFirstRevision) return RoundResult.Acceptable;
-        if (isFirstStep) return IntroduceNewKey(running, reports, effects);
+        if (isFirstStep) return IntroduceNewKey(running, inspections, effects);
         return hasBothKeys
-            ? EditAndSubmit(id => new EditKeys(id, running.Content, key, PreviousKey: ""), resultOnObstacle, effects)
+            ? EditAndSubmit(id => new EditKeys(id, running.Content, currentKey, PreviousKey: ""), resultOnObstacle, effects)
             : DeleteOldKey(effects);
     }
 
@@ -89,8 +89,8 @@ internal sealed class KeyRotationRound(
     /// Objects to each arbiter that no node reaches. An arbiter can learn the new key only through the old one, and
     /// would otherwise refuse the cluster.
     /// </summary>
-    private IEnumerable<Objection> FindUnreachedArbiterObjections(KeyResult[] reports, bool isFirstStep) =>
-        GetArbiterAddresses(Cluster).Except(reports.SelectMany(each => each.Arbiters))
+    private IEnumerable<Objection> FindUnreachedArbiterObjections(KeyResult[] inspections, bool isFirstStep) =>
+        GetArbiterAddresses(Cluster).Except(inspections.SelectMany(each => each.Arbiters))
             .Select(arbiter => new Objection(
                 $"no node reaches the arbiter {arbiter}, which would miss the new key; start it, or afterwards run "
                 + "'ocf arbiter request', and 'admit' with --force there",
@@ -100,7 +100,7 @@ internal sealed class KeyRotationRound(
     /// Generates the new key and stores it on all nodes, unless the goal names one. Then submits the revision with both
     /// keys.
     /// </summary>
-    private RoundResult? IntroduceNewKey(ParsedFile running, KeyResult[] reports, Effects effects)
+    private RoundResult? IntroduceNewKey(ParsedFile running, KeyResult[] inspections, Effects effects)
     {
         if (Goal.NewKey == "")
         {
@@ -109,7 +109,7 @@ internal sealed class KeyRotationRound(
                 _keyGenerationCallId = Context.NextId();
                 // The new key is encrypted separately for each node, to the public key that the node has reported.
                 effects.Ask(new MakeKey(
-                    _keyGenerationCallId, Goal.OldKey, Context.Revision, [.. reports.Select(each => each.PublicKey)]));
+                    _keyGenerationCallId, Goal.OldKey, Context.Revision, [.. inspections.Select(each => each.PublicKey)]));
             }
             if (_generatedKey is null) return null;
             if (_generatedKey.Error != "") return EndWithReason(RoundResult.Refused, _generatedKey.Error);

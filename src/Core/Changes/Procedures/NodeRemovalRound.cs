@@ -27,7 +27,7 @@ internal sealed class NodeRemovalRound(
     private RemovalLeaveEnded? _leaveEnded;
 
     // The result of validating or committing the file without the node; null while that is in progress.
-    private RoundResult? _changeResult;
+    private RoundResult? _revisionResult;
 
     // The request for the resource manager's forecast of the leave, and its answer.
     private RemovalConsidered? _forecastRequest;
@@ -55,13 +55,13 @@ internal sealed class NodeRemovalRound(
             return EndWithReason(RoundResult.Refused, $"this is {Goal.Name}; run the command on a node that stays");
         var isPresent = Context.PresentNodes.Contains(node);
         if (isPresent && !IsCheck) return MakeNodeLeave(node, effects);
-        _changeResult ??=
+        _revisionResult ??=
             EditAndSubmit(id => new EditOutNode(id, running.Content, Goal.Name), RoundResult.Blocked, effects);
         // If the node is still present, this round is only a check, which goes on to check the leave. Blocked here
         // means that the change has objections; the check goes on despite them if all of them can be forced.
-        var isChangeValidated = _changeResult is RoundResult.Acceptable or RoundResult.Blocked;
+        var isChangeValidated = _revisionResult is RoundResult.Acceptable or RoundResult.Blocked;
         var shouldCheckLeave = isPresent && isChangeValidated && Remarks.TrueForAll(each => each.CanBeForced);
-        return shouldCheckLeave ? CheckLeave(node, effects) : _changeResult;
+        return shouldCheckLeave ? CheckLeave(node, effects) : _revisionResult;
     }
 
     /// <summary>

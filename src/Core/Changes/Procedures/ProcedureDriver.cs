@@ -53,7 +53,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     private (ulong Revision, Instant Since) _currentStep;
 
     // The log position at which the procedure's entry was last written; zero if there is no entry.
-    private ulong _entryRevision;
+    private ulong _entryLogPosition;
 
     // Zero while the timer is not running.
     private long _timerId;
@@ -77,10 +77,10 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
             : null;
 
     /// <summary>The finding that a procedure driven by this node is overdue; else null.</summary>
-    public Finding? StallWarning => LatestProcedure is { State: ProcedureState.Stalled } last && IsDriverOf(last)
+    public Finding? StallWarning => LatestProcedure is { State: ProcedureState.Stalled } procedure && IsDriverOf(procedure)
         ? StalledFinding.Of(
-            last.Goal.Command,
-            last.Remarks is [var first, ..] ? $"it was held up because {first.Why}" : "run it again to see why")
+            procedure.Goal.Command,
+            procedure.Remarks is [var first, ..] ? $"it was held up because {first.Why}" : "run it again to see why")
         : null;
 
     /// <summary>The finding that a procedure is under way; null if none is open.</summary>
@@ -108,14 +108,14 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
     private bool RunsNewestRevision => dependencies.Follower.NewestRevision == _context.Revision;
 
     /// <summary>Creates a round for the procedure's kind.</summary>
-    /// <param name="checkStack">This node's components if the round is only a check; else null.</param>
-    public ProcedureRound CreateRound(Procedure procedure, Stack? checkStack, bool isArbiterWaitOver = false) =>
+    /// <param name="componentsForCheck">This node's components if the round is only a check; else null.</param>
+    public ProcedureRound CreateRound(Procedure procedure, Stack? componentsForCheck, bool isArbiterWaitOver = false) =>
         procedure.Goal.Kind switch
         {
-            ProcedureKind.AddNode => new NodeAdditionRound(dependencies, procedure, checkStack is not null),
-            ProcedureKind.RemoveNode => new NodeRemovalRound(dependencies, procedure, checkStack),
+            ProcedureKind.AddNode => new NodeAdditionRound(dependencies, procedure, componentsForCheck is not null),
+            ProcedureKind.RemoveNode => new NodeRemovalRound(dependencies, procedure, componentsForCheck),
             ProcedureKind.RotateKey =>
-                new KeyRotationRound(dependencies, procedure, checkStack is not null, isArbiterWaitOver),
+                new KeyRotationRound(dependencies, procedure, componentsForCheck is not null, isArbiterWaitOver),
             _ => throw new InvariantViolation($"{procedure.Goal.Kind} has no steps"),
         };
 
@@ -128,7 +128,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         // Below this protocol level the procedure is kept only in memory.
         var isStoredInLog = _context.Level >= FeatureLevel.Stages;
         IsStoring = isStoredInLog;
-        var conditions = new List<StateCondition> { new(Procedure.Key, _entryRevision) };
+        var conditions = new List<StateCondition> { new(Procedure.Key, _entryLogPosition) };
 
         // An earlier round may have committed a revision of which this node has not learnt yet. So giving up is
         // conditional on the next revision not existing, which a condition with revision zero expresses.
@@ -206,7 +206,7 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         {
             // A forced rotation waits for arbiters for a fifth of the timeout.
             var isArbiterWaitOver = (now - _currentStep.Since).Ticks > procedure.Timeout.Ticks / 5;
-            _round = CreateRound(procedure, checkStack: null, isArbiterWaitOver);
+            _round = CreateRound(procedure, componentsForCheck: null, isArbiterWaitOver);
         }
         if (_round.Result is not null) return;
         _round.Advance(effects);
@@ -236,8 +236,8 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
         var entry = changed.Entries.LastOrDefault(each => each.Key == Procedure.Key);
         // A complete list (IsWhole) without the entry means that there is no procedure. A partial one says nothing.
         var isUnaffected = entry == default && !changed.IsWhole;
-        if (isUnaffected || entry.Revision == _entryRevision) return;
-        _entryRevision = entry.Revision;
+        if (isUnaffected || entry.Revision == _entryLogPosition) return;
+        _entryLogPosition = entry.Revision;
         SetLatestProcedure(EntryCodec.Read<Procedure>(entry.Value));
     }
 

@@ -37,10 +37,10 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
     /// Drops the request of a client that has gone, if it is still waiting for another procedure. No status shows such
     /// a request, so it must not begin later.
     /// </summary>
-    public void WithdrawCall(ClientCall ended)
+    public void WithdrawCall(ClientCall endedCall)
     {
         if (_calls.Count > 0 && driver.LatestProcedure?.State == ProcedureState.Running)
-            _calls.RemoveAll(each => each.Request.Call == ended && !each.WasSubmitted && !each.IsFollowing);
+            _calls.RemoveAll(each => each.Request.Call == endedCall && !each.WasSubmitted && !each.IsFollowing);
     }
 
     public void Advance(Instant now, Effects effects)
@@ -92,7 +92,7 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         var isAnyRunning = latest is { State: ProcedureState.Running };
         // A call begins to follow a procedure only while that is running, and then follows it to its end.
         call.IsFollowing = IsRequestedBy(call, latest) && (call.IsFollowing || isAnyRunning);
-        call.MayHaveBegun |= call.IsFollowing;
+        call.HasEverFollowed |= call.IsFollowing;
         if (call.IsFollowing && latest is not null) return latest.IsOpen ? null : CreateFinalAnswer(latest);
         var mustWaitForTurn = isAnyRunning || driver.IsStoring;
         if (mustWaitForTurn || !context.IsQuorate) return null;
@@ -119,13 +119,13 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         // A check that has ended was handled in an earlier step. It is repeated once the timer has discarded it.
         if (call.CheckRound.Result is not null) return null;
         call.CheckRound.Advance(effects);
-        if (call.CheckRound.Result is not { } end) return null;
+        if (call.CheckRound.Result is not { } checkResult) return null;
         call.Remarks = call.CheckRound.Remarks;
         // Again means that the check is repeated later. Reached means that there is nothing left to do.
-        if (end == RoundResult.Again) return null;
-        if (end == RoundResult.Reached) return CreateAnswer(ChangeOutcome.Unchanged, objections: []);
-        if (end != RoundResult.Acceptable)
-            return CreateAnswer(call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Refused, call.Remarks);
+        if (checkResult == RoundResult.Again) return null;
+        if (checkResult == RoundResult.Reached) return CreateAnswer(ChangeOutcome.Unchanged, objections: []);
+        if (checkResult != RoundResult.Acceptable)
+            return CreateAnswer(call.HasEverFollowed ? ChangeOutcome.Unknown : ChangeOutcome.Refused, call.Remarks);
         if (request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, call.Remarks);
         driver.Store(procedure, effects);
         call.WasSubmitted = true;
@@ -158,7 +158,7 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         else if (driver.LatestProcedure is { State: ProcedureState.Running } other)
             reason = $"'{other.Goal.Command}' is under way";
         else reason = "a quorum or a member has not answered";
-        var outcome = call.WasSubmitted || call.MayHaveBegun ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable;
+        var outcome = call.WasSubmitted || call.HasEverFollowed ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable;
         var remarks = call.Remarks;
         if (call.IsFollowing) remarks = driver.LatestProcedure?.Remarks ?? [];
         return CreateAnswer(outcome, [new($"timed out: {reason}"), .. remarks]);
@@ -198,6 +198,6 @@ internal sealed class ProcedureRequestHandler(ChangeContext context, ProcedureDr
         /// <summary>
         /// Whether the call has ever followed a procedure, so that it cannot report that nothing was done.
         /// </summary>
-        public bool MayHaveBegun { get; set; }
+        public bool HasEverFollowed { get; set; }
     }
 }

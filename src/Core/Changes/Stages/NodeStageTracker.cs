@@ -145,8 +145,8 @@ internal sealed class NodeStageTracker(ChangeContext context, RevisionFollower f
         _timerId = context.NextId();
         effects.After(context.Configuration.Timing.Heartbeat, new ChangeTimer(_timerId));
         // The configuration shows whether a change was committed only once that change has ended and is applied.
-        var isOutcomeOpen = isChanging || follower.NewestRevision != context.Revision;
-        if (!hasTimerFired || isOutcomeOpen || _isSettling) return;
+        var isOutcomeUnknown = isChanging || follower.NewestRevision != context.Revision;
+        if (!hasTimerFired || isOutcomeUnknown || _isSettling) return;
         if (_entries.Values.FirstOrDefault(each => MustSettle(each.Entry)) is { } unsettled)
             SettleEntry(unsettled, effects);
     }

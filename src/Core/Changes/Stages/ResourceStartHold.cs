@@ -30,7 +30,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     private NodeSet _activeRemovedNodes;
 
     // Until when starts are held in case a removed node is about to be heard. The default is no wait.
-    private Instant _listenDeadline;
+    private Instant _listenForRemovedNodesUntil;
 
     // The newest revision in the replicated state when it was loaded.
     private ulong _storedRevision;
@@ -75,7 +75,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
             _activeRemovedNodes =
                 (_activeRemovedNodes - context.Configuration.AllNodes).Where(node => now < _activeUntil[node.Index]);
         _hasAppliedStoredRevision |= _hasStateBeenCurrent && HasFinishedWithStoredRevision();
-        var isWaitingForRemovedNodes = !_activeRemovedNodes.IsEmpty || now < _listenDeadline;
+        var isWaitingForRemovedNodes = !_activeRemovedNodes.IsEmpty || now < _listenForRemovedNodesUntil;
         if (isWaitingForRemovedNodes && _timerId == 0)
         {
             _timerId = context.NextId();
@@ -110,7 +110,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
             // Only a stage entry (a node's state as learner, voter or removed) can open or close a tombstone.
             if (!entry.Key.StartsWith(StageEntry.Prefix, StringComparison.Ordinal)) continue;
             var hasOpenTombstone = stages.Tombstones.Any(each => each.Entry.Tombstone == TombstoneState.Open);
-            _listenDeadline = hasOpenTombstone ? now + context.Configuration.Timing.Token : default;
+            _listenForRemovedNodesUntil = hasOpenTombstone ? now + context.Configuration.Timing.Token : default;
         }
     }
 
@@ -118,7 +118,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
     private void OnRemovedNodeMessage(Instant now, OutsiderHeard received, Effects effects)
     {
         var wasActive = _activeRemovedNodes.Contains(received.Node);
-        var isSuspected = wasActive || now < _listenDeadline;
+        var mayBeActive = wasActive || now < _listenForRemovedNodesUntil;
         // Null if the message does not show whether the node runs resources.
         bool? isActive = received.Message switch
         {
@@ -127,7 +127,7 @@ internal sealed class ResourceStartHold(ChangeContext context, RevisionFollower 
             // It has lost that quorum, but has not stood down ("yielded"), so its resources may still run.
             Heartbeat { History.State: not ServiceState.Yielded } when wasActive => true,
             // It knows of its removal, and reports whether it is still stopping its resources.
-            StageWanted stageRequest when isSuspected => stageRequest.IsStopping,
+            StageWanted stageRequest when mayBeActive => stageRequest.IsStopping,
             _ => null,
         };
         if (isActive is not { } active) return;

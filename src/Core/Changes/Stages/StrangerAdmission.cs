@@ -21,16 +21,16 @@ internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker 
     /// </summary>
     public NodeSet TrustedNodes { get; private set; }
 
-    private bool NeedsStrangers => context is { IsQuorate: false, IsRemote: false, Level: >= FeatureLevel.Strangers };
+    private bool ShouldAcceptStrangers => context is { IsQuorate: false, IsRemote: false, Level: >= FeatureLevel.Strangers };
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
             case ChangeTimer timer when timer.Id == _timerId:
-                stages.AcceptStrangers(NeedsStrangers, effects);
+                stages.AcceptStrangers(ShouldAcceptStrangers, effects);
                 break;
-            case OutsiderHeard received when NeedsStrangers && IsNewMember(received):
+            case OutsiderHeard received when ShouldAcceptStrangers && IsNewMember(received):
                 OnNewMember(received.Node, effects);
                 break;
         }
@@ -42,12 +42,12 @@ internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker 
     /// </summary>
     public void OnQuorumDecided(Effects effects)
     {
-        if (NeedsStrangers && _timerId == 0)
+        if (ShouldAcceptStrangers && _timerId == 0)
         {
             _timerId = context.NextId();
             effects.After(context.Configuration.Timing.Patience, new ChangeTimer(_timerId));
         }
-        if (NeedsStrangers) return;
+        if (ShouldAcceptStrangers) return;
         _timerId = 0;
         TrustedNodes = NodeSet.Empty;
         stages.AcceptStrangers(accepts: false, effects);

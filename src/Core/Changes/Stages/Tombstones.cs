@@ -26,7 +26,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         "run 'ocf cluster destroy' there and then 'ocf node remove --wiped {peer}', or run 'ocf cluster rotate-key'")
     { Level = HealthLevel.Ok, Form = FindingForm.OfCluster };
 
-    private static readonly FindingKind NamesakeHasKeyFinding = new(
+    private static readonly FindingKind SameNameMachineHasKeyFinding = new(
         "former-node-has-key", "the machine that was {peer} before its removal may still have the cluster key",
         "if that is not the present {peer}, wipe it; then run 'ocf node remove --wiped {peer}'")
     { Level = HealthLevel.Ok, Form = FindingForm.OfCluster };
@@ -52,8 +52,8 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     public IEnumerable<Finding> Notices =>
         from entry in UnwipedEntries
         where follower.RunningFile is { } running && (entry.KeyFile == "" || running.KeyFiles.Contains(entry.KeyFile))
-        let hasNamesake = context.Configuration.FindNode(entry.Node.Name) is not null
-        select (hasNamesake ? NamesakeHasKeyFinding : RemovedNodeHasKeyFinding).About(entry.Node.Name);
+        let isNameInUseAgain = context.Configuration.FindNode(entry.Node.Name) is not null
+        select (isNameInUseAgain ? SameNameMachineHasKeyFinding : RemovedNodeHasKeyFinding).About(entry.Node.Name);
 
     /// <summary>
     /// Whether a rotation must not delete the old key yet, because this node still has to store it in a tombstone. A
@@ -115,7 +115,7 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
     public void Advance(Effects effects)
     {
         if (_isWriting || !context.IsStateCurrent || context.Level < FeatureLevel.Tombstones) return;
-        var stoodDown = _nodesToAcknowledge;
+        var stoodDownNodes = _nodesToAcknowledge;
         _nodesToAcknowledge = NodeSet.Empty;
         // Drop cached keys whose file is in use, because a later key may have the same file name.
         foreach (var file in follower.RunningFile?.KeyFiles ?? []) _retiredKeys.Remove(file);
@@ -127,14 +127,14 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
                 entry is { Stage: NodeStage.Removed, Awaits: 0, Tombstone: not TombstoneState.Wiped };
             if (!isSettledAndUnwiped && !LacksRetiredKey(entry)) continue;
             // A node that runs nothing needs no further messages, so its tombstone no longer keeps the retired key.
-            var updated = isSettledAndUnwiped && stoodDown.Contains(entry.Node.Id)
+            var updated = isSettledAndUnwiped && stoodDownNodes.Contains(entry.Node.Id)
                 ? entry with { Tombstone = TombstoneState.Acknowledged, RetiredKey = default }
                 : entry;
             if (LacksRetiredKey(updated))
                 updated = updated with { RetiredKey = GetOrStartReadingRetiredKey(entry.KeyFile, effects) };
             // The tombstone of a node that an earlier release removed names no key file, so assume the current one.
-            if (entry.KeyFile == "" && follower.RunningFile?.KeyFiles is [var key, ..])
-                updated = updated with { KeyFile = key };
+            if (entry.KeyFile == "" && follower.RunningFile?.KeyFiles is [var currentKeyFile, ..])
+                updated = updated with { KeyFile = currentKeyFile };
             if (updated == entry) continue;
             _isWriting = true;
             effects.Raise(context.RestrictToCurrentView(CreateReplaceCommand([(updated, position)]), this));
@@ -186,9 +186,9 @@ internal sealed class Tombstones(ChangeContext context, RevisionFollower followe
         var reusable = removed.Where(each => each.Tombstone != TombstoneState.Open)
             .OrderByDescending(each => each.Tombstone).ThenBy(each => each.Revision).FirstOrDefault();
         if (reusable is not null) return new(reusable.Node.Id, Refusal: "");
-        var skipped = NodeSet.FirstNodes(NodeSet.Capacity) - used;
-        return !skipped.IsEmpty
-            ? new(skipped.Lowest, Refusal: "")
+        var unusedNumbers = NodeSet.FirstNodes(NodeSet.Capacity) - used;
+        return !unusedNumbers.IsEmpty
+            ? new(unusedNumbers.Lowest, Refusal: "")
             : new(
                 Number: default,
                 $"all {NodeSet.Capacity} node numbers have been used; wipe a removed machine, and run "

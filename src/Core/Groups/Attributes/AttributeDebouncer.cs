@@ -20,23 +20,23 @@ internal sealed class AttributeDebouncer
     /// <param name="quietPeriod">
     /// The quiet period that must pass without a change; null to only join a hold that has already begun.
     /// </param>
-    public bool TryHold(Instant now, AttributeName name, TimeSpan? quietPeriod, Effects effects)
+    public bool TryHold(Instant now, AttributeName attribute, TimeSpan? quietPeriod, Effects effects)
     {
-        if (!_holds.TryGetValue(name.Name, out var hold))
+        if (!_holds.TryGetValue(attribute.Name, out var hold))
         {
             if (quietPeriod is null) return false;
-            hold = new Hold(now, quietPeriod.Value, Names: []);
-            _holds.Add(name.Name, hold);
+            hold = new Hold(now, quietPeriod.Value, Attributes: []);
+            _holds.Add(attribute.Name, hold);
         }
 
-        if (!hold.Names.Contains(name)) hold.Names.Add(name);
+        if (!hold.Attributes.Contains(attribute)) hold.Attributes.Add(attribute);
         var durationIfExtended = now - hold.StartedAt + hold.QuietPeriod;
         var mayExtend = durationIfExtended.Ticks <= MaxQuietPeriods * hold.QuietPeriod.Ticks;
         if (mayExtend)
         {
             _changeCount++;
             hold.LastChange = _changeCount;
-            effects.After(hold.QuietPeriod, new AttributeRests(name.Name, hold.LastChange));
+            effects.After(hold.QuietPeriod, new AttributeRests(attribute.Name, hold.LastChange));
         }
         Invariant.That(hold.LastChange > 0); // A timer ends each hold.
         return true;
@@ -46,8 +46,8 @@ internal sealed class AttributeDebouncer
     public void OnQuietPeriodEnded(AttributeRests timer, Func<AttributeName, string?> valueOf, Effects effects)
     {
         if (!_holds.TryGetValue(timer.Name, out var hold) || hold.LastChange != timer.Change) return;
-        Invariant.That(hold.Names.Count > 0);
-        var values = hold.Names.ConvertAll(name => new AttributeValue(name, valueOf(name)));
+        Invariant.That(hold.Attributes.Count > 0);
+        var values = hold.Attributes.ConvertAll(name => new AttributeValue(name, valueOf(name)));
         effects.Raise(new AttributesChanged(values, IsWhole: false));
         _holds.Remove(timer.Name);
     }
@@ -62,7 +62,7 @@ internal sealed class AttributeDebouncer
     }
 
     /// <summary>The held changes that share one attribute name. The names differ in their owner or scope.</summary>
-    private sealed record Hold(Instant StartedAt, TimeSpan QuietPeriod, List<AttributeName> Names)
+    private sealed record Hold(Instant StartedAt, TimeSpan QuietPeriod, List<AttributeName> Attributes)
     {
         /// <summary>The number of the change that last extended the hold. Only its timer ends the hold.</summary>
         public long LastChange { get; set; }

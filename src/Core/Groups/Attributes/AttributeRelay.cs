@@ -40,7 +40,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     private View? _coordinatedView;
 
     // Whether this node's copy of the replicated state has been up to date at some time since the node started.
-    private bool _wasCurrent;
+    private bool _hasCaughtUpSinceStart;
 
     public static ComponentKind Kind { get; } = new("attribute-relay", "coordinator", Family: 30)
     {
@@ -141,7 +141,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     /// <summary>Whether this node is the up-to-date coordinator of that view, and the remote node is in it.</summary>
     private bool CanServe(NodeId node, ViewId view) =>
-        _wasCurrent && _coordinatedView?.Id == view && _coordinatedView.Remotes.Contains(node);
+        _hasCaughtUpSinceStart && _coordinatedView?.Id == view && _coordinatedView.Remotes.Contains(node);
 
     private string MarkerKeyOf(NodeId node) => MarkerPrefix + configuration.NameOf(node);
 
@@ -162,8 +162,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
-        Invariant.That(_subscribers.IsEmpty || _wasCurrent && _coordinatedView?.Remotes.Contains(_subscribers) == true);
-        _wasCurrent |= changed.IsCurrent;
+        Invariant.That(_subscribers.IsEmpty || _hasCaughtUpSinceStart && _coordinatedView?.Remotes.Contains(_subscribers) == true);
+        _hasCaughtUpSinceStart |= changed.IsCurrent;
         if (changed.IsWhole) _entries.Clear();
         var changedEntries = new List<RelayedEntry>();
         foreach (var (key, value, revision) in changed.Entries)
@@ -213,8 +213,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     }
 
     /// <summary>Submits a remote node's command, guarded by a conditional update of its marker entry.</summary>
-    /// <param name="revision">The expected revision of the node's marker entry.</param>
-    private void Submit(NodeId from, CommandRelayed request, ulong revision, Effects effects)
+    /// <param name="expectedMarkerRevision">The expected revision of the node's marker entry.</param>
+    private void Submit(NodeId from, CommandRelayed request, ulong expectedMarkerRevision, Effects effects)
     {
         Invariant.That(_coordinatedView is not null && _coordinatedView.Remotes.Contains(from));
         if (!MayBeRelayed(request.Command))
@@ -228,11 +228,11 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         var remoteIncarnation = _coordinatedView.LastLifeOf(from);
         var markerValue = string.Create(CultureInfo.InvariantCulture, $"{remoteIncarnation} {request.Number}");
         var command = new StateCommand(
-            [.. request.Command.Conditions, new(MarkerKeyOf(from), revision)],
+            [.. request.Command.Conditions, new(MarkerKeyOf(from), expectedMarkerRevision)],
             [.. request.Command.Actions, new(StateActionKind.Set, MarkerKeyOf(from), markerValue)]);
         // The last argument asks for the marker to be returned with the result, as it is after the command.
         effects.Raise(new ComponentCommand(
-            command, new RelayedSubmission(from, request, markerValue, revision), MarkerKeyOf(from)));
+            command, new RelayedSubmission(from, request, markerValue, expectedMarkerRevision), MarkerKeyOf(from)));
     }
 
     private void OnCommandDone(RelayedSubmission submission, ComponentCommandDone done, Effects effects)

@@ -50,7 +50,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private AttributeDebouncer? _debouncer;
 
     // The resources in the last ScoresOverdue event.
-    private string[] _overdueScores = [];
+    private string[] _resourcesWithOverdueScores = [];
 
     // The value that this node's disk attribute should have, or null while the disk has room.
     private string? _diskStatus;
@@ -73,14 +73,14 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool _hasConfirmedQuorum;
 
     // Whether this node's copy of the replicated state has been up to date at some time since the node started.
-    private bool _wasCurrent;
+    private bool _hasCaughtUpSinceStart;
     private View? _view;
 
     // By remote node: the last incarnation that has registered its current boot.
     private readonly SortedDictionary<string, ulong> _registeredIncarnations = new(StringComparer.Ordinal);
 
     // On the coordinator: the event to report again once all remote nodes have registered their boot; else null.
-    private StateCurrent? _awaitingRemotes;
+    private StateCurrent? _reportAwaitingRemotes;
 
     // Whether this member may lack changes from before its view.
     private bool _isCatchingUp;
@@ -124,7 +124,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     /// Whether this node's copy of its own attributes is reliable. Attributes from an earlier boot are about to be
     /// removed.
     /// </summary>
-    private bool IsOwnCopyReliable => _wasCurrent && _committedBootId == _bootId;
+    private bool IsOwnCopyReliable => _hasCaughtUpSinceStart && _committedBootId == _bootId;
 
     public void Step(in Input input, Effects effects)
     {
@@ -177,14 +177,14 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 break;
         }
 
-        if (_pendingChanges.Count + _overdueScores.Length > 0) ReportOverdueScores(effects);
+        if (_pendingChanges.Count + _resourcesWithOverdueScores.Length > 0) ReportOverdueScores(effects);
     }
 
     private void OnReconfigured(Reconfigured reconfigured, Effects effects)
     {
         // Report all attributes again, because placement may now depend on different ones.
         configuration = reconfigured.Next;
-        if (_hasLoadedEntries) effects.Raise(All with { IsCurrent = _wasCurrent });
+        if (_hasLoadedEntries) effects.Raise(All with { IsCurrent = _hasCaughtUpSinceStart });
     }
 
     private void OnDiskJudged(DiskLevel level, Effects effects)
@@ -238,7 +238,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private void ReportCurrent(StateCurrent current, Effects effects)
     {
         var unregistered = FindUnregisteredRemotes();
-        _awaitingRemotes = unregistered.IsEmpty ? null : current;
+        _reportAwaitingRemotes = unregistered.IsEmpty ? null : current;
         var reported = unregistered.IsEmpty
             ? current
             : current with { HaveJoinersCaughtUp = false, CatchingUp = current.CatchingUp | unregistered };
@@ -259,8 +259,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 // PromotedResource is null unless the attribute is a promotion score, and OfType drops the nulls.
                 .Select(change => change.Name.PromotedResource).OfType<string>(),
         ];
-        if (resources.SequenceEqual(_overdueScores)) return;
-        _overdueScores = resources;
+        if (resources.SequenceEqual(_resourcesWithOverdueScores)) return;
+        _resourcesWithOverdueScores = resources;
         effects.Raise(new ScoresOverdue(resources));
     }
 
@@ -279,14 +279,14 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var level = _view?.Level ?? 0;
         var isCatchingUpInThisView = _isCatchingUp && _lastCurrentView != _view?.Id;
         var isBehind = isCatchingUpInThisView || !IsOwnCopyReliable;
-        var hasState = _hasConfirmedQuorum && level >= FeatureLevel.ReplicatedState;
+        var hasReplicatedState = _hasConfirmedQuorum && level >= FeatureLevel.ReplicatedState;
         // The list may lack attributes until the copy has been current once. The exception is a cluster whose protocol
         // level has no replicated state, and so no attributes. Only a view with quorum proves such a level, because a
         // new node also begins at a low level.
-        var isKnownToHaveNoState = _hasConfirmedQuorum && !hasState;
-        var isIncomplete = !_wasCurrent && !isKnownToHaveNoState;
+        var isKnownToHaveNoState = _hasConfirmedQuorum && !hasReplicatedState;
+        var isIncomplete = !_hasCaughtUpSinceStart && !isKnownToHaveNoState;
         var answer = new AttributesListed(
-            _selfName, _hasConfirmedQuorum, level, hasState && isBehind, nodes, Attributes: [], _generation,
+            _selfName, _hasConfirmedQuorum, level, hasReplicatedState && isBehind, nodes, Attributes: [], _generation,
             isIncomplete);
         // This node's committed transient attributes do not count while they belong to an earlier boot.
         var visibleNodes = _committedBootId == _bootId ? members : members - self;
@@ -351,7 +351,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         // A request for the committed value needs no write, but only if this node's copy is reliable. In an outdated
         // copy an equal value proves nothing, because others write too: a ticket may have been granted since, and a
         // primary sets the promotion scores of other nodes.
-        var isCopyReliable = !_isCatchingUp && (isOwn ? IsOwnCopyReliable : _wasCurrent);
+        var isCopyReliable = !_isCatchingUp && (isOwn ? IsOwnCopyReliable : _hasCaughtUpSinceStart);
         if (immediateOutcome is null && isCopyReliable && IsAlreadyCommitted(request))
             immediateOutcome = StateOutcome.Done;
         if (immediateOutcome is { } outcome)
@@ -424,13 +424,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         // A late change expects the revision from its previous command, if it had one, so it loses to any write made
         // since then. Any other change expects the revision in this node's copy, which is zero for an absent attribute.
         var previousRevision = change.IsLate ? change.ExpectedRevision : null;
-        var expected = previousRevision ?? _committed.GetValueOrDefault(key).Revision;
+        var expectedRevision = previousRevision ?? _committed.GetValueOrDefault(key).Revision;
         // Only a node's write to its own non-permanent attribute is unconditional.
         StateCondition[] conditions = change.Name.Owner == _selfName && change.Name.Scope != AttributeName.Permanent
             ? []
-            : [new(key, expected)];
+            : [new(key, expectedRevision)];
         change.IsInFlight = true;
-        change.ExpectedRevision = expected;
+        change.ExpectedRevision = expectedRevision;
         change.IsRemoving = change.Value is null;
         // A remote node may write before it has received any entries. Renew the boot first, because a later renewal
         // would remove this write.
@@ -473,7 +473,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     {
         if (name.Name == RoutersAttribute) return RoutersQuietPeriod;
         var ownChange = _pendingChanges.Find((name with { Owner = _selfName }).Key);
-        return ownChange is { IsDampened: true } ? configuration.Timing.Token : null;
+        return ownChange is { WasSetWithDelay: true } ? configuration.Timing.Token : null;
     }
 
     /// <summary>Holds a change back to debounce it. Returns false if the change must be reported at once.</summary>
@@ -511,15 +511,15 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (!_hasLoadedEntries && (_committedBootId != _bootId || configuration.RemoteNodes.Contains(self)))
             RenewBoot(effects);
         _hasLoadedEntries = true;
-        _wasCurrent = _wasCurrent || changed.IsCurrent;
+        _hasCaughtUpSinceStart = _hasCaughtUpSinceStart || changed.IsCurrent;
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(
                 new AttributesChanged(values, changed.IsWhole, changed.IsCurrent) { Generation = _generation });
-        if (_awaitingRemotes is { } current && current.View == _view?.Id && FindUnregisteredRemotes().IsEmpty)
+        if (_reportAwaitingRemotes is { } current && current.View == _view?.Id && FindUnregisteredRemotes().IsEmpty)
             ReportCurrent(current, effects);
         // Correct the disk attribute if it differs from the measurement. An earlier incarnation may have set it for a
         // disk that has room now, or renewing the boot may have removed it although the disk is still short of room.
-        if (_wasCurrent && _committed.GetValueOrDefault(_diskKey).Value != _diskStatus)
+        if (_hasCaughtUpSinceStart && _committed.GetValueOrDefault(_diskKey).Value != _diskStatus)
             SetMeasuredAttribute(AttributeName.DiskStatus(_selfName), _diskStatus, effects);
     }
 }

@@ -30,7 +30,7 @@ internal sealed class PendingAttributeChanges
             _changes.Add(request.Name.Key, change);
         }
         change.Value = request.Value;
-        change.IsDampened = request.Delay > TimeSpan.Zero;
+        change.WasSetWithDelay = request.Delay > TimeSpan.Zero;
         change.HasNewerValue = change.IsInFlight;
         Invariant.That(Count <= MaxChanges);
         return change;
@@ -150,7 +150,7 @@ internal sealed class AttributeChange(AttributeName name)
     public ulong? ExpectedRevision { get; set; }
 
     /// <summary>Whether the value was set with a delay, even if that delay is over by now.</summary>
-    public bool IsDampened { get; set; }
+    public bool WasSetWithDelay { get; set; }
 
     /// <summary>Whether the change is being held back to wait for further changes.</summary>
     public bool IsDelayed { get; set; }

@@ -37,7 +37,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     private ulong _completedCommands;
 
     // Whether this node has received a complete list since its start.
-    private bool _wasCurrent;
+    private bool _hasReceivedWholeList;
 
     // The previous page, while more pages of the same list are to come; else null.
     private AttributesRelayed? _previousPage;
@@ -139,10 +139,10 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
             relayed.Entries.Select(entry => new ClusterEntry(entry.Key, entry.Value, entry.Revision)));
         if (!relayed.IsLast) return;
         // IsCurrent announces that the copy has become current, so it is true only for the first list since the start.
-        effects.Raise(new ClusterEntriesChanged(_receivedEntries, relayed.IsWhole, IsCurrent: !_wasCurrent));
+        effects.Raise(new ClusterEntriesChanged(_receivedEntries, relayed.IsWhole, IsCurrent: !_hasReceivedWholeList));
         ReportOperatorCommands(relayed.IsWhole, effects);
         _receivedEntries = [];
-        _wasCurrent = true;
+        _hasReceivedWholeList = true;
     }
 
     /// <summary>

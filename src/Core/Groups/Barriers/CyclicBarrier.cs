@@ -32,7 +32,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
 
     /// <summary>The nodes that the generation still waits for. Empty if the barrier only counts parties.</summary>
     private NodeSet Stragglers => Head.Rules.Parties == BarrierParties.Joined
-        ? NodesOf(Members.Where(party => JoinedBeforeGeneration(party) && party.Data.Arrival is null))
+        ? NodesOf(Members.Where(party => HasJoinedBeforeGeneration(party) && party.Data.Arrival is null))
         : Head.Nodes - NodesOf(WaitingParties);
 
     protected override void OnJoin(Payload data)
@@ -59,11 +59,11 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         }
     }
 
-    protected override void OnRequest(Party member, Payload data)
+    protected override void OnRequest(Party worker, Payload data)
     {
-        Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
+        Invariant.That(worker.IsOpen && worker.Call.Node == State.Caller.Node);
         var arrival = data.Unpack<BarrierArrival>();
-        if (member.Data.Arrival is not null)
+        if (worker.Data.Arrival is not null)
         {
             Refuse(RefusalReason.Busy, "this party has entered the barrier already");
         }
@@ -73,35 +73,35 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         }
         else
         {
-            member.Data = new PartyEntry(arrival, State.Caller, State.Revision);
-            SetTimer(member, arrival.Timeout);
+            worker.Data = new PartyEntry(arrival, State.Caller, State.Revision);
+            SetTimer(worker, arrival.Timeout);
         }
     }
 
-    protected override void OnCancel(Party member, ulong requestNumber)
+    protected override void OnCancel(Party worker, ulong requestNumber)
     {
-        if (member.Data.Request.Number == requestNumber)
-            EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member));
+        if (worker.Data.Request.Number == requestNumber)
+            EndWait(worker, CreateAnswer(BarrierOutcome.Withdrawn, worker));
     }
 
     /// <summary>
     /// Handles the end of a party's timeout or, if <paramref name="areNodesOff"/>, the report to the accuser that the
     /// condemned nodes are off.
     /// </summary>
-    protected override void OnTimer(Party member, bool areNodesOff)
+    protected override void OnTimer(Party party, bool areNodesOff)
     {
-        Invariant.That(member.Data.Arrival is not null && (!areNodesOff || member.Id == Head.Accuser));
-        var timeout = member.Data.Arrival.OnTimeout;
+        Invariant.That(party.Data.Arrival is not null && (!areNodesOff || party.Id == Head.Accuser));
+        var timeoutAction = party.Data.Arrival.OnTimeout;
         var stragglers = Stragglers;
         if (areNodesOff)
         {
-            OnStragglersFenced(member);
+            OnStragglersFenced(party);
         }
-        else if (timeout == BarrierTimeout.Withdraw)
+        else if (timeoutAction == BarrierTimeout.Withdraw)
         {
-            EndWait(member, CreateAnswer(BarrierOutcome.Withdrawn, member, stragglers));
+            EndWait(party, CreateAnswer(BarrierOutcome.Withdrawn, party, stragglers));
         }
-        else if (timeout == BarrierTimeout.Break || member.Id == Head.Accuser)
+        else if (timeoutAction == BarrierTimeout.Break || party.Id == Head.Accuser)
         {
             // For the accuser, the timer means that the fencing has taken too long.
             BreakBarrier(BarrierOutcome.TimedOut, stragglers);
@@ -109,26 +109,26 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
         else if (!Head.Condemned.IsEmpty)
         {
             // Another party has already requested the fencing, so wait for its result.
-            SetTimer(member, FenceTimeout);
+            SetTimer(party, FenceTimeout);
         }
         else
         {
-            RequestFencing(member, stragglers);
+            RequestFencing(party, stragglers);
         }
     }
 
-    protected override void OnMembersGone(IReadOnlyList<Party> gone, bool hasDied)
+    protected override void OnMembersGone(IReadOnlyList<Party> goneParties, bool hasDied)
     {
-        Invariant.That(gone.All(party => !party.IsOpen));
-        foreach (var party in gone) RemoveSession(party);
+        Invariant.That(goneParties.All(party => !party.IsOpen));
+        foreach (var party in goneParties) RemoveSession(party);
         // Condemned nodes are expected to die, so they do not count as a loss.
-        var lost = NodesOf(gone) - Head.Condemned;
+        var lost = NodesOf(goneParties) - Head.Condemned;
         if (!hasDied || lost.IsEmpty) return;
         if (Head.Rules.OnLoss == PartyLoss.Break) BreakBarrier(BarrierOutcome.PartyLost, lost);
         if (Head.Rules.OnLoss != PartyLoss.Shrink) return;
         // Shrink by the lost parties, unless surplus parties can replace them. With a count of 3, losing one of three
         // parties leaves a count of 2, but losing one of four leaves it at 3.
-        var countWithoutLostParties = Head.Count - gone.Count;
+        var countWithoutLostParties = Head.Count - goneParties.Count;
         var shrunkCount = Math.Min(Head.Count, Math.Max(countWithoutLostParties, Members.Count));
         var nodesWithoutParties = lost - NodesOf(Members);
         Head = Head with { Count = shrunkCount, Nodes = Head.Nodes - nodesWithoutParties };
@@ -185,12 +185,12 @@ internal sealed class CyclicBarrier(StateEditor state, string key)
     private static NodeSet NodesOf(IEnumerable<Party> parties) =>
         parties.Aggregate(NodeSet.Empty, (nodes, party) => nodes + party.Call.Node);
 
-    private bool JoinedBeforeGeneration(Party party) => party.Id <= Head.Begun;
+    private bool HasJoinedBeforeGeneration(Party party) => party.Id <= Head.Begun;
 
     /// <summary>Whether a generation is in progress, and the party belongs to it.</summary>
     private bool IsInCurrentGeneration(Party party) => Head.Begun > 0 && Head.Rules.Parties switch
     {
-        BarrierParties.Joined => JoinedBeforeGeneration(party),
+        BarrierParties.Joined => HasJoinedBeforeGeneration(party),
         BarrierParties.Nodes => Head.Nodes.Contains(party.Call.Node),
         _ => true,
     };

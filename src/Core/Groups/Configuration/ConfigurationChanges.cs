@@ -81,10 +81,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private int _level;
 
     // Whether a heartbeat from a peer with another configuration has arrived.
-    private bool _hasHeardPeer;
+    private bool _hasReceivedDifferingHeartbeat;
 
     // Whether this node's copy of the replicated state has been up to date at some time since its start.
-    private bool _wasCurrent;
+    private bool _hasCaughtUpSinceStart;
 
     // Whether this node's hand-edited file is to be replaced by the committed revision of the same number.
     private bool _discardsManualEdit;
@@ -149,9 +149,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
         // A node with an empty disk does not know the protocol level until a peer's heartbeat has brought it. Until
         // then it drops the revisions that it receives. The peers send them again.
-        _hasHeardPeer |= input.Event is PeerDiffers;
+        _hasReceivedDifferingHeartbeat |= input.Event is PeerDiffers;
         var carriesRevision = input.Event is ChangeGiven or RevisionPart;
-        var awaitsLevel = _level < FeatureLevel.ConfigurationChanges && !_hasHeardPeer && !isRemote;
+        var awaitsLevel = _level < FeatureLevel.ConfigurationChanges && !_hasReceivedDifferingHeartbeat && !isRemote;
         if (carriesRevision && awaitsLevel) return;
         switch (input.Event)
         {
@@ -339,12 +339,12 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
         if (changed.IsWhole) _entries.Clear();
-        var isAffected = false;
-        for (var i = 0; i < changed.Entries.Count; i++) isAffected |= _entries.Apply(changed.Entries[i]);
+        var hasRevisionEntryChanged = false;
+        for (var i = 0; i < changed.Entries.Count; i++) hasRevisionEntryChanged |= _entries.Apply(changed.Entries[i]);
         // Adopt revisions only once the copy of the state is current. While this node replays the log, it would
         // otherwise go through the revisions that precede its own cluster file.
-        _wasCurrent |= changed.IsCurrent;
-        if (_wasCurrent && isAffected)
+        _hasCaughtUpSinceStart |= changed.IsCurrent;
+        if (_hasCaughtUpSinceStart && hasRevisionEntryChanged)
             foreach (var number in _entries.Numbers)
                 if (number > _newest.Number)
                     AdoptRevision(_entries.Read(number), effects);

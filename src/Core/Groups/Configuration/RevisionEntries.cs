@@ -107,11 +107,11 @@ internal sealed class RevisionEntries
     {
         // Without a change, count all takeovers. Revision 0 is written only just before the first change, so the time
         // of its write would hide them.
-        var writtenAt =
+        var lastChangeStateRevision =
             NewestNumber == 0 ? 0 : Math.Min(stateRevision, _entries[ConfigurationChanges.KeyOf(NewestNumber)].Changed);
         var stateRevisionsPerTakeover = EpochGaps.Takeover * EpochGaps.RevisionsPerEpoch;
-        var numbersPerTakeover = EpochGaps.Takeover / EpochGaps.EpochsPerChange;
-        var takeovers = (stateRevision - writtenAt) / stateRevisionsPerTakeover;
+        var numbersPerTakeover = EpochGaps.Takeover / EpochGaps.EpochsPerFileRevision;
+        var takeovers = (stateRevision - lastChangeStateRevision) / stateRevisionsPerTakeover;
         return NewestNumber + takeovers * numbersPerTakeover;
     }
 

@@ -15,7 +15,7 @@ internal sealed class DeliveryBuffer(SubscriptionList subscriptions, GroupQuorum
 {
     // The subscriptions that have buffered messages, and those whose answers wait for a quorum decision.
     private readonly List<GroupSubscription> _withBufferedMessages = [];
-    private readonly List<GroupSubscription> _held = [];
+    private readonly List<GroupSubscription> _withHeldAnswers = [];
 
     public bool IsAllDelivered => _withBufferedMessages.Count == 0;
 
@@ -46,15 +46,15 @@ internal sealed class DeliveryBuffer(SubscriptionList subscriptions, GroupQuorum
         Invariant.That(IsAllDelivered);
         foreach (var subscription in subscriptions.All)
             if (quorum.IsQuorate(subscription.Group) == true && subscription.TryHoldAnswers())
-                _held.Add(subscription);
+                _withHeldAnswers.Add(subscription);
     }
 
     /// <summary>Sends the held answers, once all pending quorum decisions have arrived.</summary>
     public void ReleaseAnswers(Effects effects)
     {
         Invariant.That(IsAllDelivered); // Otherwise a message would overtake the loss of quorum.
-        foreach (var subscription in _held)
+        foreach (var subscription in _withHeldAnswers)
             subscription.ReleaseAnswers(quorum.IsQuorate(subscription.Group) == true, effects);
-        _held.Clear();
+        _withHeldAnswers.Clear();
     }
 }

@@ -38,7 +38,7 @@ internal sealed class FlushProtocol(
     public View View => view;
 
     /// <summary>The members that come from the same view as this node, and deliver the same items of it.</summary>
-    public NodeSet Together => _plan?.Members ?? NodeSet.Of(self);
+    public NodeSet NodesFromSameView => _plan?.Members ?? NodeSet.Of(self);
 
     /// <summary>Whether the plan has arrived, and this node has all the items that it requires.</summary>
     public bool IsFlushed => _plan?.Received == previousStream.Received;
@@ -48,7 +48,7 @@ internal sealed class FlushProtocol(
     {
         // Only the first plan is used, so a later one needs no check.
         EndsPlanned planned =>
-            _plan is not null || IsConsistent(planned.Ends.LastOrDefault(end => end.Members.Contains(self))),
+            _plan is not null || IsConsistent(planned.Ends.LastOrDefault(plannedEnd => plannedEnd.Members.Contains(self))),
         ItemsWanted wanted => wanted.Last == previousStream.Id && previousStream.HasItemAt(wanted.From),
         ItemsAgain resent => IsExpectedResend(from, resent),
         // A member can confirm only after the plan, which needs its report.
@@ -111,11 +111,11 @@ internal sealed class FlushProtocol(
     public void OnPlan(EndsPlanned planned, Effects effects)
     {
         if (_plan is not null) return;
-        foreach (var end in planned.Ends)
-            if (end.Members.Contains(self))
-                _plan = end;
+        foreach (var plannedEnd in planned.Ends)
+            if (plannedEnd.Members.Contains(self))
+                _plan = plannedEnd;
         Invariant.That(_plan is { } plan && plan.Last == previousStream.Id && plan.Received >= previousStream.Received);
-        Invariant.That(Together.Contains(_plan.Value.Source));
+        Invariant.That(NodesFromSameView.Contains(_plan.Value.Source));
         FetchOrFinish(effects);
     }
 
@@ -156,11 +156,11 @@ internal sealed class FlushProtocol(
     }
 
     /// <summary>Whether the part of the plan that concerns this node is consistent with what it has received.</summary>
-    private bool IsConsistent(PlannedEnd end) =>
-        end.Members.Contains(end.Source)
-        && view.Nodes.Contains(end.Members)
-        && end.Last == previousStream.Id
-        && (end.Source == self ? end.Received == previousStream.Received : end.Received >= previousStream.Received);
+    private bool IsConsistent(PlannedEnd plannedEnd) =>
+        plannedEnd.Members.Contains(plannedEnd.Source)
+        && view.Nodes.Contains(plannedEnd.Members)
+        && plannedEnd.Last == previousStream.Id
+        && (plannedEnd.Source == self ? plannedEnd.Received == previousStream.Received : plannedEnd.Received >= previousStream.Received);
 
     /// <summary>Sends this node's report and, on the coordinator, asks for missing ones. Schedules a resend.</summary>
     private void SendReports(int attempt, Effects effects)

@@ -22,7 +22,7 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class GroupClients
 {
-    private readonly ComponentContext _node;
+    private readonly ComponentContext _context;
     private readonly GroupTable _table;
     private readonly OutgoingItemQueue _outgoing;
     private readonly SubscriptionList _subscriptions = new();
@@ -41,7 +41,7 @@ internal sealed class GroupClients
 
     public GroupClients(ComponentContext node, GroupTable table, OutgoingItemQueue outgoing)
     {
-        _node = node;
+        _context = node;
         _table = table;
         _outgoing = outgoing;
         Quorum = new GroupQuorumTracker(table, _subscriptions);
@@ -70,13 +70,13 @@ internal sealed class GroupClients
     public void Join(JoinGroup request, View? view, Effects effects)
     {
         Invariant.That(_subscriptions.Find(request.Call) is null);
-        if (GroupRequestValidator.ResolveJoin(request, _node.Configuration) is not { } join)
+        if (GroupRequestValidator.ResolveJoin(request, _context.Configuration) is not { } join)
         {
             effects.Answer(request.Call, new SaidInGroup(GroupOutcome.Invalid));
             return;
         }
 
-        var subscription = new GroupSubscription(join.Call, _outgoing.CreateClientId(), join, _node);
+        var subscription = new GroupSubscription(join.Call, _outgoing.CreateClientId(), join, _context);
         _subscriptions.Add(subscription);
         if (join.IsMember) _outgoing.Add(subscription.CreateJoinItem(GroupItemKind.Joined));
         else if (view is not null) subscription.ReportMemberList(view, _table.MembersOf(join.Group), effects);
@@ -96,43 +96,43 @@ internal sealed class GroupClients
     }
 
     /// <summary>Prepares for the delivery of the view's remaining items.</summary>
-    /// <param name="together">The nodes that move from the old view to the new one together with this node.</param>
-    public void EndView(NodeSet together)
+    /// <param name="nodesFromSameView">The nodes that move from the old view to the new one together with this node.</param>
+    public void EndView(NodeSet nodesFromSameView)
     {
         var oldNodes = _currentView?.Nodes ?? NodeSet.Empty;
-        var haveAllNodesStayed = together.Contains(oldNodes);
-        _viewEndNotice = haveAllNodesStayed ? null : new GroupViewEnds(_packedViewId, together);
+        var haveAllNodesStayed = nodesFromSameView.Contains(oldNodes);
+        _viewEndNotice = haveAllNodesStayed ? null : new GroupViewEnds(_packedViewId, nodesFromSameView);
     }
 
     /// <summary>
     /// Begins a new view. Members are removed if their nodes are not in it, or come from a different previous view.
     /// </summary>
-    public void BeginView(View view, NodeSet together, Effects effects)
+    public void BeginView(View view, NodeSet nodesFromSameView, Effects effects)
     {
         Invariant.That(Deliveries.IsAllDelivered); // No client may receive an item of the old view after the new view.
-        Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _packedViewId);
-        var lostMembers = _table.RemoveMembersOutside(together);
+        Invariant.That(view.Nodes.Contains(nodesFromSameView) && view.Id.Packed > _packedViewId);
+        var lostMembers = _table.RemoveMembersOutside(nodesFromSameView);
         foreach (var (group, _) in lostMembers) ReportViewEnd(group, effects);
         _packedViewId = view.Id.Packed;
         _currentView = view;
         _viewEndNotice = null;
         foreach (var subscription in _subscriptions.All) subscription.ReportView(view, effects);
         _outgoing.EndView(effects);
-        _mergeAnnouncements.BeginView(view.Nodes, together);
-        AbandonMessagesOfLostSenders(together, effects);
+        _mergeAnnouncements.BeginView(view.Nodes, nodesFromSameView);
+        AbandonMessagesOfLostSenders(nodesFromSameView, effects);
         foreach (var (group, gone) in lostMembers)
             _memberChanges.ReportGone(
                 group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _packedViewId, effects);
         if (_mergeAnnouncements.TryFinishMerge()) CompleteMerge(effects);
         Quorum.RequestAllDecisions(_packedViewId, position: 0, effects);
-        ResumeInterruptedJoins(view, together, effects);
+        ResumeInterruptedJoins(view, nodesFromSameView, effects);
     }
 
     /// <summary>Abandons the unfinished long messages of senders whose nodes were lost in the view change.</summary>
-    private void AbandonMessagesOfLostSenders(NodeSet together, Effects effects)
+    private void AbandonMessagesOfLostSenders(NodeSet nodesFromSameView, Effects effects)
     {
         foreach (var (group, from) in _longMessages.Unfinished.ToArray())
-            if (!together.Contains(from.Node))
+            if (!nodesFromSameView.Contains(from.Node))
                 AbandonLongMessage(group, from, effects);
     }
 
@@ -144,9 +144,9 @@ internal sealed class GroupClients
     }
 
     /// <summary>Continues the joins of this node's clients that a view change has held up.</summary>
-    private void ResumeInterruptedJoins(View view, NodeSet together, Effects effects)
+    private void ResumeInterruptedJoins(View view, NodeSet nodesFromSameView, Effects effects)
     {
-        var hasGainedNodes = together != view.Nodes;
+        var hasGainedNodes = nodesFromSameView != view.Nodes;
         foreach (var subscription in _subscriptions.All)
         {
             if (subscription is { IsMember: false, HasMemberList: false })
@@ -235,10 +235,10 @@ internal sealed class GroupClients
                 _memberChanges.OnJoined(item, _currentView, effects);
                 break;
             case GroupItemKind.Changed:
-                var changed = _table.UpdateMember(item.Group, item.From, member => member with { Text = item.Content });
-                if (changed is null) break;
+                var updatedMember = _table.UpdateMember(item.Group, item.From, member => member with { Text = item.Content });
+                if (updatedMember is null) break;
                 foreach (var subscription in _subscriptions.GetByGroup(item.Group))
-                    subscription.ReportJoined(_packedViewId, item.From, changed, wasThere: true, effects);
+                    subscription.ReportJoined(_packedViewId, item.From, updatedMember, wasThere: true, effects);
                 break;
             case GroupItemKind.Allowed or GroupItemKind.Refused:
                 _memberChanges.OnAdmissionDecided(item, effects);
@@ -271,7 +271,7 @@ internal sealed class GroupClients
         if (!isDeliverable) return;
         // An item carries the sender's process only if the sender is not a member. That of a member is already known.
         Outsider? outsider =
-            item.Process is { } process ? new(_node.Configuration.NameOf(item.From.Node), process) : null;
+            item.Process is { } process ? new(_context.Configuration.NameOf(item.From.Node), process) : null;
         var message = new MessageTold(
             item.From, item.Content, item.IsPart, item.IsRest, item.Number, _packedViewId, item.IsSafe, item.About,
             outsider);

@@ -33,7 +33,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     internal static readonly Gauge MembersGauge = new("messaging", "members of groups");
 
     private readonly NodeId _self;
-    private readonly ComponentContext _node;
+    private readonly ComponentContext _context;
     private readonly GroupTable _table = new();
     private readonly OutgoingItemQueue _outgoing;
     private readonly GroupClients _clients;
@@ -52,10 +52,10 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     public GroupMessaging(ComponentContext node)
     {
         _self = node.Self;
-        _node = node;
+        _context = node;
         _outgoing = new OutgoingItemQueue(_self);
         _idempotencyKeys = new IdempotencyKeys(node.Configuration.NameOf(_self));
-        _clients = new GroupClients(_node, _table, _outgoing);
+        _clients = new GroupClients(_context, _table, _outgoing);
     }
 
     public static ComponentKind Kind { get; } = new("messaging", "sequencer", Family: 11)
@@ -200,14 +200,14 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         _clients.Quorum.IsDecisionPending = false;
         _clients.Deliveries.ReleaseAnswers(effects);
         _turns?.Send(effects);
-        if (_turns is not null) DeliverItems(isEnding: false, effects);
+        if (_turns is not null) DeliverItems(isViewEnding: false, effects);
     }
 
     private void OnViewInstalled(View view, Effects effects)
     {
         Invariant.That(view.Contains(_self) && view.Id.CompareTo(_stream.Id.View) > 0);
         _turns = null;
-        _flush = new FlushProtocol(_self, _node.Configuration, view, _stream);
+        _flush = new FlushProtocol(_self, _context.Configuration, view, _stream);
         // A node that has nothing to do with groups starts the flush only if a peer or a client needs it later.
         if (_table.MemberCount > 0 || HasWork) _flush.Start(effects);
     }
@@ -236,34 +236,34 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private void HandleFlushInput(FlushProtocol flush, in Input input, Effects effects)
     {
         Invariant.That(_turns is null);
-        var view = flush.View.Id;
+        var viewId = flush.View.Id;
         switch (input.Event)
         {
-            case EndsDue due when due.View == view:
+            case EndsDue due when due.View == viewId:
                 flush.OnResendDue(due, effects);
                 break;
-            case EndsWanted wanted when wanted.View == view:
+            case EndsWanted wanted when wanted.View == viewId:
                 flush.OnReportRequested(effects);
                 break;
-            case OrderEnds ends when ends.View == view:
+            case OrderEnds ends when ends.View == viewId:
                 flush.OnReport(input.From, ends, effects);
                 break;
-            case EndsPlanned planned when planned.View == view:
+            case EndsPlanned planned when planned.View == viewId:
                 Invariant.That(input.From == flush.View.Coordinator);
                 flush.OnPlan(planned, effects);
                 break;
-            case ItemsWanted wanted when wanted.View == view:
+            case ItemsWanted wanted when wanted.View == viewId:
                 flush.OnItemsRequested(input.From, wanted, effects);
                 break;
-            case ItemsAgain resent when resent.View == view:
+            case ItemsAgain resent when resent.View == viewId:
                 flush.OnItemsResent(resent, effects);
                 break;
-            case OrderEnded ended when ended.View == view:
-                if (flush.RecordFlushed(input.From)) effects.Send(flush.View.Nodes, new OrderBegins(view));
+            case OrderEnded ended when ended.View == viewId:
+                if (flush.RecordFlushed(input.From)) effects.Send(flush.View.Nodes, new OrderBegins(viewId));
                 break;
-            case OrderBegins begins when begins.View == view:
+            case OrderBegins begins when begins.View == viewId:
             // Another member's first batch can overtake the coordinator's OrderBegins.
-            case ItemsOrdered batch when batch.View == view:
+            case ItemsOrdered batch when batch.View == viewId:
                 BeginNewOrder(flush, effects);
                 break;
         }
@@ -274,14 +274,14 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     {
         var view = flush.View;
         var previousStream = _stream;
-        var together = flush.Together;
+        var together = flush.NodesFromSameView;
         Invariant.That(view.Id.CompareTo(previousStream.Id.View) > 0 && together.Contains(_self));
         Invariant.That(flush.IsFlushed);
         _clients.EndView(together);
         // The group may have lost its quorum with this view. Hold back the clients' answers until that is decided, so
         // that they learn of the loss before they receive the remaining messages.
         if (_stream.Delivered < _stream.Received) _clients.Deliveries.HoldAnswers();
-        DeliverItems(isEnding: true, effects);
+        DeliverItems(isViewEnding: true, effects);
         _flush = null;
         _stream = new ItemStream(OrderId.Of(view));
         _turns = new TurnProtocol(_self, view, _stream, _outgoing);
@@ -293,39 +293,39 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     /// <summary>Handles an input while a view's order is running.</summary>
     private void HandleOrderInput(TurnProtocol turns, in Input input, Effects effects)
     {
-        var view = turns.View.Id;
-        Invariant.That(view == _stream.Id.View);
+        var viewId = turns.View.Id;
+        Invariant.That(viewId == _stream.Id.View);
         switch (input.Event)
         {
-            case ItemsOrdered batch when batch.View == view:
+            case ItemsOrdered batch when batch.View == viewId:
                 turns.OnBatchReceived(batch, effects);
                 break;
-            case OrderConfirmed confirmed when confirmed.View == view:
+            case OrderConfirmed confirmed when confirmed.View == viewId:
                 turns.OnConfirmed(input.From, confirmed);
                 break;
-            case TurnGiven given when given.View == view:
+            case TurnGiven given when given.View == viewId:
                 turns.OnTurnGranted(given);
                 break;
-            case OrderStable stable when stable.View == view:
+            case OrderStable stable when stable.View == viewId:
                 _stream.AdvanceStable(stable.Stable);
                 break;
             default:
                 return;
         }
 
-        DeliverItems(isEnding: false, effects);
+        DeliverItems(isViewEnding: false, effects);
     }
 
     /// <summary>Delivers the items that are ready. While a view is ending, it delivers all without pausing.</summary>
-    private void DeliverItems(bool isEnding, Effects effects)
+    private void DeliverItems(bool isViewEnding, Effects effects)
     {
-        while ((isEnding || !MustPause(effects)) && _stream.DeliverNext(isEnding) is { } item)
+        while ((isViewEnding || !MustPause(effects)) && _stream.DeliverNext(isViewEnding) is { } item)
         {
             _clients.Deliver(item, _stream.Delivered, effects);
-            effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isEnding));
+            effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isViewEnding));
         }
 
-        Invariant.That(!isEnding || _stream.Delivered == _stream.Received);
+        Invariant.That(!isViewEnding || _stream.Delivered == _stream.Received);
         _clients.Deliveries.FlushMessages(effects);
         if (_turns is { HasMessagesToSend: true } || MustPause(effects)) ScheduleSend(effects);
     }

@@ -65,19 +65,19 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
     /// voting identifies a vote by its position in the total order, so all nodes must name the same position. During a
     /// merge each side sees the group's nodes change at different positions, so this call supplies a common one.
     /// </summary>
-    public void RequestAllDecisions(ulong view, ulong position, Effects effects)
+    public void RequestAllDecisions(ulong packedViewId, ulong position, Effects effects)
     {
-        Invariant.That(view > 0);
+        Invariant.That(packedViewId > 0);
         foreach (var group in _nodesByGroup.Keys.Union(table.GroupNames).ToArray())
-            UpdateGroupNodes(group, view, position, effects, raiseIfUnchanged: true);
+            UpdateGroupNodes(group, packedViewId, position, effects, raiseIfUnchanged: true);
     }
 
     /// <summary>Recomputes which nodes have members of the group, and raises an event if that has changed.</summary>
-    /// <param name="view">The packed id of the current view.</param>
+    /// <param name="packedViewId">The packed id of the current view.</param>
     /// <param name="position">The position of the last delivered item in that view's total order.</param>
     /// <param name="raiseIfUnchanged">Whether to raise the event even if nothing has changed.</param>
     public void UpdateGroupNodes(
-        string group, ulong view, ulong position, Effects effects, bool raiseIfUnchanged = false)
+        string group, ulong packedViewId, ulong position, Effects effects, bool raiseIfUnchanged = false)
     {
         // The rules are null if the group has no members left.
         var rules = table.RulesOf(group);
@@ -89,7 +89,7 @@ internal sealed class GroupQuorumTracker(GroupTable table, SubscriptionList subs
             if (member.Rules == rules && member.Rules.Quorum != GroupQuorumRule.None)
                 nodes += id.Node;
         Invariant.That(rules is not null || nodes.IsEmpty);
-        var current = new GroupNodes(view, position, nodes);
+        var current = new GroupNodes(packedViewId, position, nodes);
         var isTracked = _nodesByGroup.TryGetValue(group, out var previous);
         // For an untracked group, previous.Now is the empty set.
         if (!raiseIfUnchanged && previous.Now == nodes) return;

@@ -31,9 +31,9 @@ internal sealed class GroupSenders(
         var rules = table.RulesOf(request.Group) ?? subscription?.Rules ?? default;
         pendingSend.NeedsQuorum |= rules.IsPrimaryOnly;
         var quorumCheck = CheckQuorum(request.Group, rules, pendingSend.NeedsQuorum);
-        var reason = FindSendRefusal(request, subscription);
-        if (reason is null && quorumCheck is null) reason = GroupOutcome.NoQuorum;
-        if (reason is { } refusal)
+        var refusalOrNull = FindSendRefusal(request, subscription);
+        if (refusalOrNull is null && quorumCheck is null) refusalOrNull = GroupOutcome.NoQuorum;
+        if (refusalOrNull is { } refusal)
         {
             // If further parts of a long message will come, they get the same refusal.
             if (subscription is not null) AbandonLongMessage(subscription, request.IsPart ? refusal : null);
@@ -142,7 +142,7 @@ internal sealed class GroupSenders(
         Invariant.That(subscription.HasLongMessageTimer);
         // The request with the latest part, if it has been answered. Until then the client is waiting, and not hung.
         ClientCall? answeredCall =
-            subscription.UnfinishedMessage?.Last is { Outcome: not null } last ? last.Call : null;
+            subscription.UnfinishedMessage?.Last is { Outcome: not null } latestPart ? latestPart.Call : null;
         var isClientHung = answeredCall is not null && answeredCall == timer.Answered;
         if (isClientHung) AbandonLongMessage(subscription, GroupOutcome.TimedOut);
         subscription.HasLongMessageTimer = subscription.IsSendingLongMessage;
@@ -178,7 +178,7 @@ internal sealed class GroupSenders(
         Invariant.That(subscription is not { IsSendingLongMessage: true, LongMessageRefusal: not null });
         if (subscription?.LongMessageRefusal is { } refusal) return refusal;
         // The previous part failed after it was accepted, so no client will receive this message.
-        if (subscription?.UnfinishedMessage?.Last.Outcome is { } failed and not GroupOutcome.Done) return failed;
+        if (subscription?.UnfinishedMessage?.Last.Outcome is { } previousPartOutcome and not GroupOutcome.Done) return previousPartOutcome;
         // Every part of a long message needs an open subscription. A request with a nonzero Member claims to have one,
         // and may carry the last part, so it is refused too if the subscription is gone.
         var lacksSubscription = subscription is null && (request.IsPart || request.Member > 0);

@@ -25,7 +25,7 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     private readonly List<MessageTold> _buffered = [];
 
     // The packed id of the last view whose end was reported to the client.
-    private ulong _endedView;
+    private ulong _lastReportedViewEnd;
 
     // The answers that wait for a quorum decision; null while answers are sent at once.
     private List<ClientAnswer>? _heldAnswers;
@@ -107,7 +107,7 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     {
         // A member receives nothing that precedes its own join in the order. Its first answer is the member list.
         if (!HasMemberList) return false;
-        Invariant.That(message.View >= _endedView);
+        Invariant.That(message.View >= _lastReportedViewEnd);
         _buffered.Add(message);
         return _buffered.Count == 1;
     }
@@ -116,16 +116,16 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     public void FlushMessages(Effects effects)
     {
         Invariant.That(HasMemberList || _buffered.Count == 0);
-        var first = 0;
+        var batchStart = 0;
         var bytes = 0;
         for (var i = 0; i < _buffered.Count; i++)
         {
             bytes += _buffered[i].Content.Bytes.Length;
-            var isAnswerFull = bytes >= MaxAnswerBytes || i - first + 1 >= ItemsOrdered.MaxItems;
+            var isAnswerFull = bytes >= MaxAnswerBytes || i - batchStart + 1 >= ItemsOrdered.MaxItems;
             var isLastMessage = i + 1 == _buffered.Count;
             if (!isAnswerFull && !isLastMessage) continue;
-            SendOrHold(new GroupSaid(_buffered.GetRange(first, i + 1 - first)), effects);
-            first = i + 1;
+            SendOrHold(new GroupSaid(_buffered.GetRange(batchStart, i + 1 - batchStart)), effects);
+            batchStart = i + 1;
             bytes = 0;
         }
 
@@ -170,9 +170,9 @@ internal sealed class GroupSubscription(ClientCall call, ProgramCall id, JoinGro
     /// <summary>Reports the end of a view to the client, at most once per view.</summary>
     public void ReportViewEnd(GroupViewEnds notice, Effects effects)
     {
-        if (!HasMemberList || _endedView == notice.View) return;
-        Invariant.That(notice.View > _endedView && notice.Together.Contains(id.Node));
-        _endedView = notice.View;
+        if (!HasMemberList || _lastReportedViewEnd == notice.View) return;
+        Invariant.That(notice.View > _lastReportedViewEnd && notice.Together.Contains(id.Node));
+        _lastReportedViewEnd = notice.View;
         Send(notice, effects);
     }
 

@@ -107,12 +107,12 @@ internal sealed class GroupTable
         {
             var members = entry.Members;
             // Tuples compare element by element, and true is greater than false. On a tie the first member wins.
-            var rules = members.Values.Select(member => member.Rules)
+            var winningRules = members.Values.Select(member => member.Rules)
                 .MaxBy(candidate => (candidate.Quorum != GroupQuorumRule.None, candidate != default));
-            ProgramCall[] gone = [.. members.Keys.Where(member => members[member].Rules != rules)];
-            foreach (var member in gone) Remove(group, member);
-            if (gone.Length > 0 || entry.Rules != rules) changes.Add((group, gone));
-            entry.Rules = rules;
+            ProgramCall[] removedMembers = [.. members.Keys.Where(member => members[member].Rules != winningRules)];
+            foreach (var member in removedMembers) Remove(group, member);
+            if (removedMembers.Length > 0 || entry.Rules != winningRules) changes.Add((group, removedMembers));
+            entry.Rules = winningRules;
             Invariant.That(members.Count > 0);
         }
 
@@ -126,10 +126,10 @@ internal sealed class GroupTable
         var changes = new List<(string, IReadOnlyList<ProgramCall>)>();
         foreach (var (group, entry) in _groups.ToArray())
         {
-            ProgramCall[] gone = [.. entry.Members.Keys.Where(member => !nodes.Contains(member.Node))];
-            if (gone.Length == 0) continue;
-            foreach (var member in gone) Remove(group, member);
-            changes.Add((group, gone));
+            ProgramCall[] removedMembers = [.. entry.Members.Keys.Where(member => !nodes.Contains(member.Node))];
+            if (removedMembers.Length == 0) continue;
+            foreach (var member in removedMembers) Remove(group, member);
+            changes.Add((group, removedMembers));
         }
 
         Invariant.That(MemberCount >= _groups.Count);

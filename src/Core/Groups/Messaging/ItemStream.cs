@@ -42,12 +42,12 @@ internal sealed class ItemStream(OrderId id)
     {
         Stable = Math.Max(Stable, stable);
         Invariant.That(Stable <= Received);
-        var unneeded = (int)(Math.Min(Stable, Delivered) - _trimmedCount);
+        var unneededCount = (int)(Math.Min(Stable, Delivered) - _trimmedCount);
         // Trim once a quarter of the items is unneeded. Trimming more often would shift the rest of the list too often.
         // Trimming less often would make the garbage collector copy many items that are no longer needed.
-        if (4 * unneeded < _items.Count) return;
-        _items.RemoveRange(0, unneeded);
-        _trimmedCount += (ulong)unneeded;
+        if (4 * unneededCount < _items.Count) return;
+        _items.RemoveRange(0, unneededCount);
+        _trimmedCount += (ulong)unneededCount;
         // No member or client needs the dropped items.
         Invariant.That(_trimmedCount <= Stable && _trimmedCount <= Delivered);
     }

@@ -63,7 +63,7 @@ internal sealed class MemberChangeHandler(
             return;
         }
 
-        var state = !isAnnouncement && StartsGroupState(item) ? MemberState.Kept : item.State;
+        var state = !isAnnouncement && BecomesFirstStateHolder(item) ? MemberState.Kept : item.State;
         // An announced member may be waiting for the state. The item then names its donor and its request.
         var member = new MemberEntry(
             item.Content, item.Rules, state, Donor: item.To, StateRequestNumber: item.About, Process: item.Process);
@@ -89,7 +89,7 @@ internal sealed class MemberChangeHandler(
     /// not allowed during a long message: the joiner will miss that message, whereas the members that wait for the
     /// state receive it.
     /// </summary>
-    private bool StartsGroupState(GroupItem item) =>
+    private bool BecomesFirstStateHolder(GroupItem item) =>
         item.State == MemberState.Wanted
         && table.FindStateDonor(item.Group) is null
         && !longMessages.Unfinished.Any(message => message.Group == item.Group);
@@ -115,18 +115,18 @@ internal sealed class MemberChangeHandler(
     {
         Invariant.That(item.Kind is GroupItemKind.Left or GroupItemKind.Died or GroupItemKind.Expelled
             or GroupItemKind.Abandoned);
-        var (gone, reason) = item.Kind switch
+        var (goneMember, reason) = item.Kind switch
         {
             GroupItemKind.Expelled => (item.To, GoneReason.Expelled),
             GroupItemKind.Died => (item.From, GoneReason.Died),
             _ => (item.From, GoneReason.Left),
         };
         // A request for the group's state may have been waiting for the end of the abandoned message.
-        if (longMessages.Abandon(item.Group, gone, effects)) stateTransfers.RequestMissingStates(item.Group);
-        if (item.Kind == GroupItemKind.Abandoned || !table.Remove(item.Group, gone)) return;
-        ReportGone(item.Group, [new MemberGone(gone, reason)], view, effects);
+        if (longMessages.Abandon(item.Group, goneMember, effects)) stateTransfers.RequestMissingStates(item.Group);
+        if (item.Kind == GroupItemKind.Abandoned || !table.Remove(item.Group, goneMember)) return;
+        ReportGone(item.Group, [new MemberGone(goneMember, reason)], view, effects);
         // A subscription that still exists belongs to an expelled client, because leaving or dying removes it earlier.
-        if (subscriptions.Find(item.Group, gone) is { } expelled)
+        if (subscriptions.Find(item.Group, goneMember) is { } expelled)
             EndSubscription(expelled, GroupOutcome.Expelled, effects);
     }
 
@@ -160,9 +160,9 @@ internal sealed class MemberChangeHandler(
     public void ReportGone(string group, MemberGone[] gone, ulong view, Effects effects)
     {
         Invariant.That(gone.Length > 0 && !table.MembersOf(group).ContainsKey(gone[0].Id));
-        foreach (var part in gone.Chunk(GroupChanged.MaxMembers))
+        foreach (var chunk in gone.Chunk(GroupChanged.MaxMembers))
         foreach (var subscription in subscriptions.GetByGroup(group))
-            subscription.Send(new GroupChanged(view, Joined: [], part), effects);
+            subscription.Send(new GroupChanged(view, Joined: [], chunk), effects);
         effects.Raise(new GroupSizeChanged(group, table.MembersOf(group).Count));
         stateTransfers.RequestMissingStates(group);
         // Repeat a request to join if all the members that were asked to admit the client are gone.

@@ -14,28 +14,28 @@ namespace Ocf.Groups;
 internal sealed class MergeAnnouncements(GroupTable table, OutgoingItemQueue outgoing, LongMessageTracker longMessages)
 {
     // The nodes that have not finished announcing their members.
-    private NodeSet _unannounced;
+    private NodeSet _announcingNodes;
 
     // Whether a merge has begun whose end has not been reported to the caller.
     private bool _isMerging;
 
     /// <summary>
     /// Begins a new view, and begins a merge if its nodes come from different views. At this point the table has only
-    /// the group members on the nodes in <paramref name="together"/>.
+    /// the group members on the nodes in <paramref name="nodesFromSameView"/>.
     /// </summary>
     /// <param name="nodes">The nodes of the new view.</param>
-    /// <param name="together">The nodes that come from the same previous view as this node.</param>
-    public void BeginView(NodeSet nodes, NodeSet together)
+    /// <param name="nodesFromSameView">The nodes that come from the same previous view as this node.</param>
+    public void BeginView(NodeSet nodes, NodeSet nodesFromSameView)
     {
-        Invariant.That(nodes.Contains(together) && !together.IsEmpty);
-        if (together == nodes)
+        Invariant.That(nodes.Contains(nodesFromSameView) && !nodesFromSameView.IsEmpty);
+        if (nodesFromSameView == nodes)
         {
             // No new merge is needed. If an earlier one is unfinished, it continues without the nodes that have left.
-            SetUnannounced(_unannounced & nodes);
+            SetAnnouncingNodes(_announcingNodes & nodes);
             return;
         }
 
-        _unannounced = nodes;
+        _announcingNodes = nodes;
         _isMerging = true;
         outgoing.HoldBack();
         QueueAnnouncements();
@@ -46,35 +46,35 @@ internal sealed class MergeAnnouncements(GroupTable table, OutgoingItemQueue out
     /// finished announcing may come. Outside a merge, any item but an announcement may come.
     /// </summary>
     public bool IsExpected(GroupItem item) =>
-        item.IsMergeAnnouncement ? _unannounced.Contains(item.From.Node) : _unannounced.IsEmpty;
+        item.IsMergeAnnouncement ? _announcingNodes.Contains(item.From.Node) : _announcingNodes.IsEmpty;
 
     /// <summary>Notes a delivered item, which may complete a node's announcement.</summary>
     public void OnDelivered(GroupItem item)
     {
         Invariant.That(IsExpected(item));
-        if (item.Kind == GroupItemKind.Announced) SetUnannounced(_unannounced - item.From.Node);
+        if (item.Kind == GroupItemKind.Announced) SetAnnouncingNodes(_announcingNodes - item.From.Node);
     }
 
     /// <summary>Returns true once per merge, when all nodes have announced their members.</summary>
     public bool TryFinishMerge()
     {
-        Invariant.That(_isMerging || _unannounced.IsEmpty);
-        if (!_isMerging || !_unannounced.IsEmpty) return false;
+        Invariant.That(_isMerging || _announcingNodes.IsEmpty);
+        if (!_isMerging || !_announcingNodes.IsEmpty) return false;
         _isMerging = false;
         return true;
     }
 
-    private void SetUnannounced(NodeSet unannounced)
+    private void SetAnnouncingNodes(NodeSet announcingNodes)
     {
-        Invariant.That(_unannounced.Contains(unannounced));
-        _unannounced = unannounced;
-        if (unannounced.IsEmpty) outgoing.ReleaseHeld();
+        Invariant.That(_announcingNodes.Contains(announcingNodes));
+        _announcingNodes = announcingNodes;
+        if (announcingNodes.IsEmpty) outgoing.ReleaseHeld();
     }
 
     /// <summary>Queues this node's announcements: its unfinished long messages, its members, and an end mark.</summary>
     private void QueueAnnouncements()
     {
-        Invariant.That(!_unannounced.IsEmpty);
+        Invariant.That(!_announcingNodes.IsEmpty);
         foreach (var (group, id) in longMessages.Unfinished)
             if (outgoing.IsOwn(id))
                 outgoing.AddAhead(new GroupItem(GroupItemKind.Unfinished, group, id, Number: 0, Content: default));

@@ -28,7 +28,7 @@ internal sealed class Sequencer(View view)
     public const int MaxBatchesAhead = MaxUnstableBatches + MaxOpenTurns * TurnProtocol.MaxBatchesPerTurn;
 
     // The members that have asked for a turn, in the order of their requests.
-    private readonly Queue<NodeId> _waiting = new();
+    private readonly Queue<NodeId> _waitingMembers = new();
 
     // The last position of each batch that some member has yet to confirm.
     private readonly Queue<ulong> _unstableBatchEnds = new();
@@ -44,24 +44,24 @@ internal sealed class Sequencer(View view)
     private ulong _lastSafePosition;
 
     // The position up to which every member has received all items.
-    private ulong _stable;
-    private ulong _announcedStable;
+    private ulong _stablePosition;
+    private ulong _announcedStablePosition;
 
     /// <summary>Whether the stable position should be announced, because safe items are waiting for it.</summary>
-    public bool ShouldAnnounceStable => _announcedStable < _lastSafePosition && _stable > _announcedStable;
+    public bool ShouldAnnounceStable => _announcedStablePosition < _lastSafePosition && _stablePosition > _announcedStablePosition;
 
     /// <summary>Whether a turn can be granted: a member is waiting, and not too much is in flight.</summary>
-    public bool CanGrantTurn => _waiting.Count > 0 && _unstableBatchEnds.Count < MaxUnstableBatches
+    public bool CanGrantTurn => _waitingMembers.Count > 0 && _unstableBatchEnds.Count < MaxUnstableBatches
         && _grantedTurns - _endedTurns < MaxOpenTurns;
 
     public bool HasOpenTurn => _endedTurns < _grantedTurns;
 
-    public bool IsWaiting(NodeId member) => _waiting.Contains(member);
+    public bool IsWaiting(NodeId member) => _waitingMembers.Contains(member);
 
     public void OnConfirmed(NodeId from, OrderConfirmed confirmed)
     {
-        Invariant.That(view.Contains(from) && !(confirmed.WantsTurn && _waiting.Contains(from)));
-        if (confirmed.WantsTurn) _waiting.Enqueue(from);
+        Invariant.That(view.Contains(from) && !(confirmed.WantsTurn && _waitingMembers.Contains(from)));
+        if (confirmed.WantsTurn) _waitingMembers.Enqueue(from);
         RecordConfirmation(from, confirmed.Received);
     }
 
@@ -80,25 +80,25 @@ internal sealed class Sequencer(View view)
     public (NodeId To, TurnGiven Turn) GrantNextTurn()
     {
         Invariant.That(CanGrantTurn);
-        var member = _waiting.Dequeue();
+        var member = _waitingMembers.Dequeue();
         _grantedTurns++;
-        return (member, new TurnGiven(view.Id, _grantedTurns, _stable));
+        return (member, new TurnGiven(view.Id, _grantedTurns, _stablePosition));
     }
 
     public OrderStable CreateStableNotice()
     {
         Invariant.That(ShouldAnnounceStable);
-        _announcedStable = _stable;
-        return new OrderStable(view.Id, _stable);
+        _announcedStablePosition = _stablePosition;
+        return new OrderStable(view.Id, _stablePosition);
     }
 
     /// <summary>Records how far a member has received the order, and recomputes the stable position.</summary>
     private void RecordConfirmation(NodeId member, ulong received)
     {
         _confirmedByNode[member.Index] = Math.Max(_confirmedByNode[member.Index], received);
-        _stable = ulong.MaxValue;
-        foreach (var node in view.Nodes) _stable = Math.Min(_stable, _confirmedByNode[node.Index]);
-        Invariant.That(_stable >= _announcedStable); // The announced stable position never goes back.
-        while (_unstableBatchEnds.TryPeek(out var position) && position <= _stable) _unstableBatchEnds.Dequeue();
+        _stablePosition = ulong.MaxValue;
+        foreach (var node in view.Nodes) _stablePosition = Math.Min(_stablePosition, _confirmedByNode[node.Index]);
+        Invariant.That(_stablePosition >= _announcedStablePosition); // The announced stable position never goes back.
+        while (_unstableBatchEnds.TryPeek(out var position) && position <= _stablePosition) _unstableBatchEnds.Dequeue();
     }
 }

@@ -42,7 +42,7 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     private ulong _currentTurn = 1;
 
     // The last turn that was granted to this member. It may send while that is the current turn.
-    private ulong _ownTurn;
+    private ulong _lastGrantedTurn;
 
     // True from the request for a turn until this member has used that turn.
     private bool _hasRequestedTurn;
@@ -56,7 +56,7 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     public View View => view;
 
     /// <summary>Whether <see cref="Send"/> has a confirmation, a batch or a sequencer's message to send.</summary>
-    public bool HasMessagesToSend => MustConfirm || _ownTurn == _currentTurn
+    public bool HasMessagesToSend => MustConfirm || _lastGrantedTurn == _currentTurn
         || _sequencer is { ShouldAnnounceStable: true } or { CanGrantTurn: true };
 
     private bool WantsTurn => ownItems.HasUnsent && !_hasRequestedTurn;
@@ -70,7 +70,7 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
         OrderConfirmed { WantsTurn: true } => _sequencer is not null && !_sequencer.IsWaiting(from),
         // A grant must answer a request, and must not be for a past turn. The stable position, which every member has
         // confirmed, cannot be beyond what this member has received.
-        TurnGiven grant => _hasRequestedTurn && _ownTurn < _currentTurn && grant.Turn >= _currentTurn
+        TurnGiven grant => _hasRequestedTurn && _lastGrantedTurn < _currentTurn && grant.Turn >= _currentTurn
             && grant.Stable <= stream.Received,
         OrderStable stable => stable.Stable <= stream.Received,
         _ => true,
@@ -84,8 +84,8 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
 
     public void OnTurnGranted(TurnGiven grant)
     {
-        Invariant.That(_hasRequestedTurn && _ownTurn < _currentTurn && grant.Turn >= _currentTurn);
-        _ownTurn = grant.Turn;
+        Invariant.That(_hasRequestedTurn && _lastGrantedTurn < _currentTurn && grant.Turn >= _currentTurn);
+        _lastGrantedTurn = grant.Turn;
         stream.AdvanceStable(grant.Stable);
     }
 
@@ -96,11 +96,11 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     public void OnBatchReceived(ItemsOrdered batch, Effects effects)
     {
         var isDuplicate = batch.First <= stream.Received || _earlyBatches.ContainsKey(batch.First);
-        var isOwnTurn = _ownTurn == _currentTurn;
+        var isOwnTurn = _lastGrantedTurn == _currentTurn;
         var isTooFarAhead = batch.First > stream.Received + 1 && _earlyBatches.Count == Sequencer.MaxBatchesAhead;
         if (isDuplicate || isOwnTurn || isTooFarAhead)
         {
-            DisputeBatch(batch, effects);
+            ReportInconsistentBatch(batch, effects);
             return;
         }
 
@@ -120,8 +120,8 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     {
         if (MustConfirm) SendConfirmation(effects);
         if (_sequencer is not null) RunSequencer(_sequencer, effects);
-        if (_ownTurn == _currentTurn) SendOwnTurn(effects);
-        Invariant.That(_ownTurn != _currentTurn); // Keeping a turn would block all members.
+        if (_lastGrantedTurn == _currentTurn) SendOwnTurn(effects);
+        Invariant.That(_lastGrantedTurn != _currentTurn); // Keeping a turn would block all members.
     }
 
     /// <summary>Reports the last received position to the sequencer, and requests a turn if one is needed.</summary>
@@ -160,11 +160,11 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     {
         Invariant.That(_hasRequestedTurn);
         // No later turn can begin before this one ends, so any buffered batch was sent out of turn.
-        foreach (var early in _earlyBatches.Values) DisputeBatch(early, effects);
+        foreach (var early in _earlyBatches.Values) ReportInconsistentBatch(early, effects);
         _earlyBatches.Clear();
         _hasRequestedTurn = false;
         // Appending the last batch advances _currentTurn, which ends this loop.
-        for (var batchCount = 1; _ownTurn == _currentTurn; batchCount++)
+        for (var batchCount = 1; _lastGrantedTurn == _currentTurn; batchCount++)
         {
             var items = ownItems.DequeueBatch();
             var isLast = batchCount == MaxBatchesPerTurn || !ownItems.HasUnsent;
@@ -180,16 +180,16 @@ internal sealed class TurnProtocol(NodeId self, View view, ItemStream stream, Ou
     {
         // No other member may send during this member's turn. The sequencer also knows if no turn is granted at all.
         var isNoTurnGranted = _sequencer is { HasOpenTurn: false };
-        var isInTurn = _ownTurn != _currentTurn && !isNoTurnGranted;
+        var isInTurn = _lastGrantedTurn != _currentTurn && !isNoTurnGranted;
         var fitsTurnLimit = batch.EndsTurn || _batchesInTurn + 1 < MaxBatchesPerTurn;
         if (isInTurn && fitsTurnLimit) Append(batch);
-        else DisputeBatch(batch, effects);
+        else ReportInconsistentBatch(batch, effects);
     }
 
     /// <summary>
     /// Reports that the batch contradicts this member's state, so that its sender or this node is at fault.
     /// </summary>
-    private static void DisputeBatch(ItemsOrdered batch, Effects effects) =>
+    private static void ReportInconsistentBatch(ItemsOrdered batch, Effects effects) =>
         effects.ReportInconsistent(batch.Items[0].From.Node, batch);
 
     private void Append(ItemsOrdered batch)

@@ -27,7 +27,7 @@ internal sealed class QueueProcedure : StateProcedure
     {
         var isNewMessage = call.Kind == StateActionKind.Publish;
         if (isNewMessage)
-            return _workerSessions.IsNameKey(call.Key) && call.Data.DecodesAs<QueuedEntry>(IsNewMessage);
+            return _workerSessions.IsNameKey(call.Key) && call.Data.DecodesAs<QueuedEntry>(IsValidNewMessage);
         var isSessionStep = _workerSessions.Owns(call.Key);
         if (isSessionStep) return _workerSessions.IsValidCall(call);
         var hasValidQueueName = _workerSessions.IsNameKey(GetQueueKey(call));
@@ -59,7 +59,7 @@ internal sealed class QueueProcedure : StateProcedure
 
     internal override IEnumerable<Finding> GetFindings(StateEditor state) => QueueHealth.GetFindings(state);
 
-    private static bool IsNewMessage(QueuedEntry entry) => entry is
+    private static bool IsValidNewMessage(QueuedEntry entry) => entry is
     {
         Priority: >= 0 and <= PutInQueue.LowestPriority, Attempts: 0, Uncounted: 0, IsFailing: false, IsPaused: false,
     };
@@ -70,5 +70,5 @@ internal sealed class QueueProcedure : StateProcedure
     private static bool IsPauseTimer(StateAction call) => call.Key.Contains(StateTopic.Separator);
 
     /// <summary>Returns the key of the queue that an edit or a pause timer is for.</summary>
-    private static string GetQueueKey(StateAction edit) => WorkQueue.Prefix + WorkQueue.GetQueueName(edit.Key);
+    private static string GetQueueKey(StateAction call) => WorkQueue.Prefix + WorkQueue.GetQueueName(call.Key);
 }

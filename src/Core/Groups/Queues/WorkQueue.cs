@@ -51,7 +51,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     /// is checked first, to avoid unpacking them.
     /// </summary>
     public static bool HasFailed(StateEntry message) => message.Changed != message.Created
-        && (GetSection(message).StartsWith(FailedSection) || message.Data.Unpack<QueuedEntry>().IsFailing);
+        && (GetKeyFromSection(message).StartsWith(FailedSection) || message.Data.Unpack<QueuedEntry>().IsFailing);
 
     public StateResult Put(string text, QueuedEntry entry)
     {
@@ -134,20 +134,20 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
         SendAnswer(worker.Call, new QueueTold(Head.Length));
     }
 
-    protected override void OnRequest(Worker member, Payload data)
+    protected override void OnRequest(Worker worker, Payload data)
     {
         // The worker either finishes its message, or asks for the next one, which gives back any that it still holds.
-        Invariant.That(member.Data.Wish is not null || member.Data.Message == "");
-        if (data.Unpack<WorkerAct>().Finished is { } token) Finish(member, token);
-        else if (IsWaitingForMessage(member)) Refuse(RefusalReason.Busy, "the worker waits for a message already");
-        else Requeue(member, new WorkerEntry(Wish: State.Caller, Since: State.Revision));
+        Invariant.That(worker.Data.Wish is not null || worker.Data.Message == "");
+        if (data.Unpack<WorkerAct>().Finished is { } token) Finish(worker, token);
+        else if (IsWaitingForMessage(worker)) Refuse(RefusalReason.Busy, "the worker waits for a message already");
+        else RequeueHeldMessage(worker, new WorkerEntry(Wish: State.Caller, Since: State.Revision));
     }
 
-    protected override void OnCancel(Worker member, ulong requestNumber)
+    protected override void OnCancel(Worker worker, ulong requestNumber)
     {
-        if (member.Data.Wish?.Number != requestNumber) return;
+        if (worker.Data.Wish?.Number != requestNumber) return;
         // If a message was assigned before the cancellation arrived, the client has not seen it. Undo that attempt.
-        if (FindMessageWithAttemptLimit(member) is { } message)
+        if (FindMessageIfAttemptsCount(worker) is { } message)
         {
             var entry = message.Data.Unpack<QueuedEntry>();
             // At a lower protocol level the attempt stays in the total, and is only marked as not counting.
@@ -156,12 +156,12 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
                 : entry with { Attempts = entry.Attempts - 1 };
             UpdateMessage(message, withoutAttempt);
         }
-        member.Data = new WorkerEntry();
+        worker.Data = new WorkerEntry();
     }
 
-    protected override void OnMembersGone(IReadOnlyList<Worker> gone, bool hasDied)
+    protected override void OnMembersGone(IReadOnlyList<Worker> goneParties, bool hasDied)
     {
-        foreach (var worker in gone) Requeue(worker, new WorkerEntry());
+        foreach (var worker in goneParties) RequeueHeldMessage(worker, new WorkerEntry());
     }
 
     /// <summary>Removes closed sessions, and assigns messages to the workers that have waited longest.</summary>
@@ -178,11 +178,11 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     private static bool IsWaitingForMessage(Worker worker) => worker.Data is { Wish: not null, Message: "" };
 
     /// <summary>Returns the end of a message's key, which begins with the name of its section.</summary>
-    private static ReadOnlySpan<char> GetSection(StateEntry message) =>
+    private static ReadOnlySpan<char> GetKeyFromSection(StateEntry message) =>
         message.Key.AsSpan(message.Key.IndexOf(StateTopic.Separator) + 1);
 
     /// <summary>Whether a message is in the section of a priority, whose name is a digit.</summary>
-    private static bool IsInActiveSection(StateEntry message) => char.IsAsciiDigit(GetSection(message)[0]);
+    private static bool IsInActiveSection(StateEntry message) => char.IsAsciiDigit(GetKeyFromSection(message)[0]);
 
     /// <summary>Returns the assignable messages in order. None may pass a message with strict order.</summary>
     private IEnumerable<StateEntry> GetAvailableMessages()
@@ -208,7 +208,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     /// Returns the message that a worker holds, if any. Returns null at a protocol level without limits of attempts,
     /// because there a message that is given back stays unchanged.
     /// </summary>
-    private StateEntry? FindMessageWithAttemptLimit(Worker worker) =>
+    private StateEntry? FindMessageIfAttemptsCount(Worker worker) =>
         State.Level < FeatureLevel.FailedMessages ? null : FindAssignedMessage(worker);
 
     /// <summary>
@@ -216,9 +216,9 @@ internal sealed class WorkQueue(StateEditor state, string key) : SessionStateMac
     /// lost, the message keeps its place, because the message is seldom the cause. The attempt still counts, or a
     /// message that does bring nodes down would be retried forever.
     /// </summary>
-    private void Requeue(Worker worker, WorkerEntry nextWorkerState)
+    private void RequeueHeldMessage(Worker worker, WorkerEntry nextWorkerState)
     {
-        var message = FindMessageWithAttemptLimit(worker);
+        var message = FindMessageIfAttemptsCount(worker);
         // The command that closes the sessions of a lost node comes from no client, and so has no caller.
         var isNodeLost = State.Caller == default;
         worker.Data = nextWorkerState;

@@ -146,7 +146,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     /// may have been formed. It also must if the current vote includes that node and began before the view of the
     /// question (<paramref name="view"/>, as a packed id), because that vote may still form a primary.
     /// </summary>
-    public bool MayConcern(NodeId node, ulong view) =>
+    public bool MustBeNamedTo(NodeId node, ulong view) =>
         history.Last.Number > 0 || history.Tried.Count > 0
             || (_currentVote.View < view && _currentVote.Nodes.Contains(node));
 
@@ -191,7 +191,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     /// </summary>
     private GroupPrimary? Advance(Effects effects)
     {
-        if (_attempt is null && _currentVote.Nodes.Contains(self)) TryStartAttempt(effects);
+        if (_attempt is null && _currentVote.Nodes.Contains(self)) StartAttemptIfPossible(effects);
         if (_attempt is not { } attempt) return null;
         var isAlreadyFormed = history.Last.Number >= attempt.Number;
         if (isAlreadyFormed) return null;
@@ -222,7 +222,7 @@ internal sealed class DynamicVoting(NodeId self, PrimaryRecord history, ulong la
     /// Ends round one. Once all nodes have reported, and include a majority of the last primary and of each unresolved
     /// attempt, it persists and announces a new attempt.
     /// </summary>
-    private void TryStartAttempt(Effects effects)
+    private void StartAttemptIfPossible(Effects effects)
     {
         Invariant.That(_attempt is null && _currentVote.Nodes.Contains(self), _currentVote.Nodes, self);
         var reports = new List<PrimaryKnown>();

@@ -34,7 +34,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
     private ViewId _view;
 
     /// <summary>What this node must admit in its voting reports about history that it may lack.</summary>
-    public MissingHistory State => new(MayHaveForgottenAnyGroup: !_awaitedNodes.IsEmpty, _hadEmptyDisk, _diskNumber);
+    public MissingHistory MissingHistory => new(MayHaveForgottenAnyGroup: !_awaitedNodes.IsEmpty, _hadEmptyDisk, _diskNumber);
 
     public void Restore(Started started)
     {
@@ -75,8 +75,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
 
         // A store that was rolled back to an older copy gets a new disk number. Under the old number, peers would trust
         // its memory, and conclude that the voting attempts which it has lost never happened.
-        var wasRolledBack = view.WentBack.Contains(self);
-        if (wasRolledBack)
+        var wasStoreRolledBack = view.WentBack.Contains(self);
+        if (wasStoreRolledBack)
         {
             // Disk numbers are incarnation numbers, which only grow.
             _diskNumber = Math.Max(_diskNumber, view.IncarnationOf(self) - 1);
@@ -86,7 +86,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
         // Newcomers are the members with an empty or rolled-back store. If all members are newcomers, the cluster looks
         // new, and this node cannot tell that it has lost a disk.
         var hasJoinedWithEmptyDisk = view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
-        var hasJustLostHistory = wasRolledBack || (!_hadEmptyDisk && hasJoinedWithEmptyDisk);
+        var hasJustLostHistory = wasStoreRolledBack || (!_hadEmptyDisk && hasJoinedWithEmptyDisk);
         _hadEmptyDisk |= hasJustLostHistory;
         var haveVotersChanged = _storedVoters != configuredMembers;
         if (hasJustLostHistory || haveVotersChanged)

@@ -34,7 +34,7 @@ public sealed class GroupQuorum : IComponent
     private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
 
     // By group: the state of its dynamic voting. It is kept even after the group's last member has left.
-    private readonly SortedDictionary<string, DynamicVoting> _votes = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, DynamicVoting> _votingByGroup = new(StringComparer.Ordinal);
 
     // Whether each group has quorum by its own rule, and whether its members may act.
     private readonly SortedDictionary<string, (bool IsOwn, bool MayAct)> _decisions = new(StringComparer.Ordinal);
@@ -90,14 +90,14 @@ public sealed class GroupQuorum : IComponent
                 break;
             case PrimaryKnown known:
                 ActivatePrimaryIfFormed(
-                    known.Group, GetOrCreateVote(known.Group)?.Receive(input.From, known, effects), effects);
+                    known.Group, GetOrCreateVoting(known.Group)?.Receive(input.From, known, effects), effects);
                 break;
             case PrimaryTried tried:
                 ActivatePrimaryIfFormed(
-                    tried.Group, GetOrCreateVote(tried.Group)?.Receive(input.From, tried, effects), effects);
+                    tried.Group, GetOrCreateVoting(tried.Group)?.Receive(input.From, tried, effects), effects);
                 break;
             case FirstPrimaryFormed first:
-                GetOrCreateVote(first.Group)?.OnFirstPrimaryAnnounced(first.Primary, effects);
+                GetOrCreateVoting(first.Group)?.OnFirstPrimaryAnnounced(first.Primary, effects);
                 break;
             case ViewInstalled installed:
                 OnViewInstalled(installed.View, effects);
@@ -124,7 +124,7 @@ public sealed class GroupQuorum : IComponent
 
     private void OnStarted(Started started, Effects effects)
     {
-        Invariant.That(_votes.Count == 0, _votes.Count);
+        Invariant.That(_votingByGroup.Count == 0, _votingByGroup.Count);
         _forgottenGroups.Restore(started);
         if (started.GetPendingRecovery() is not null)
         {
@@ -138,7 +138,7 @@ public sealed class GroupQuorum : IComponent
         {
             // The previous incarnation may have seen its last attempt succeed, without having recorded that yet.
             var lastTried = record.Tried is [.., var last] ? last.Number : 0;
-            _votes.Add(record.Group, new DynamicVoting(_self, record, lastTried));
+            _votingByGroup.Add(record.Group, new DynamicVoting(_self, record, lastTried));
             _lastRecordKey = Math.Max(_lastRecordKey, record.Number);
         }
     }
@@ -155,7 +155,7 @@ public sealed class GroupQuorum : IComponent
         _configuration = changed.Configuration;
         var haveMembersChanged = _forgottenGroups.UpdateMembers(_configuration.MemberNodes);
         if (!haveMembersChanged) return;
-        foreach (var vote in _votes.Values) vote.Suspend();
+        foreach (var voting in _votingByGroup.Values) voting.Suspend();
     }
 
     private void OnViewInstalled(View view, Effects effects)
@@ -171,8 +171,8 @@ public sealed class GroupQuorum : IComponent
         // (scenario `a-group-survives-a-new-disk-before-the-first-quorum`).
         var areAllNewcomers = view.Newcomers == view.Nodes;
         if (_guardedSince is not null && areAllNewcomers)
-            foreach (var vote in _votes.Values)
-                vote.AnnouncePrimary(view.Nodes - _self, effects);
+            foreach (var voting in _votingByGroup.Values)
+                voting.AnnouncePrimary(view.Nodes - _self, effects);
         if (_earlyRequests.Count == 0) return;
         var earlyRequests = _earlyRequests.ToArray();
         _earlyRequests.Clear();
@@ -186,7 +186,7 @@ public sealed class GroupQuorum : IComponent
     private void ForgetPrimaries(Effects effects)
     {
         effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, First: 0, ulong.MaxValue));
-        foreach (var group in _votes.Keys.ToArray()) _votes[group] = CreateEmptyVoting(group);
+        foreach (var group in _votingByGroup.Keys.ToArray()) _votingByGroup[group] = CreateEmptyVoting(group);
     }
 
     /// <summary>
@@ -213,8 +213,8 @@ public sealed class GroupQuorum : IComponent
             _groups.Remove(changed.Group);
             _decisions.Remove(changed.Group);
             // Beginning a vote without nodes makes any attempt in progress fail.
-            _votes.GetValueOrDefault(changed.Group)?.Begin(
-                changed.Nodes, NodeSet.Empty, _forgottenGroups.State, effects);
+            _votingByGroup.GetValueOrDefault(changed.Group)?.Begin(
+                changed.Nodes, NodeSet.Empty, _forgottenGroups.MissingHistory, effects);
             return;
         }
 
@@ -239,10 +239,10 @@ public sealed class GroupQuorum : IComponent
                 break;
             case GroupQuorumRule.LastView:
                 if (!keepsCurrentPrimary) UpdateDecision(changed.Group, hasOwnQuorum: false, effects);
-                var vote = GetOrCreateVote(changed.Group);
+                var voting = GetOrCreateVoting(changed.Group);
                 var voters = GetVoters(changed.Rules);
                 var guardedNodes = GetGuardedNodes(changed.Nodes);
-                var formed = vote?.Begin(changed.Nodes, voters, _forgottenGroups.State, effects, guardedNodes);
+                var formed = voting?.Begin(changed.Nodes, voters, _forgottenGroups.MissingHistory, effects, guardedNodes);
                 ActivatePrimaryIfFormed(changed.Group, formed, effects);
                 break;
         }
@@ -267,21 +267,21 @@ public sealed class GroupQuorum : IComponent
     }
 
     /// <summary>Returns the next page of the groups that the asking node may have forgotten, in name order.</summary>
-    private IEnumerable<string> GetNamesPage(NodeId node, GroupNamesWanted request) => _votes
+    private IEnumerable<string> GetNamesPage(NodeId node, GroupNamesWanted request) => _votingByGroup
         .Where(each => string.CompareOrdinal(each.Key, request.After) > 0)
-        .Where(each => each.Value.MayConcern(node, request.View.Packed))
+        .Where(each => each.Value.MustBeNamedTo(node, request.View.Packed))
         .Select(each => each.Key).Take(GroupNamesTold.MaxNames);
 
     private void OnNamesReceived(NodeId from, GroupNamesTold response, Effects effects)
     {
         Invariant.That(from != _self, from, _self);
-        foreach (var group in response.Names) GetOrCreateVote(group)?.MarkForgotten(effects);
+        foreach (var group in response.Names) GetOrCreateVoting(group)?.MarkForgotten(effects);
         var haveAllAnswered = _forgottenGroups.OnNamesReceived(from, response, effects);
         if (!haveAllAnswered) return;
 
         // This node now knows which groups it has not forgotten, so its new reports may unblock their votes.
-        Invariant.That(!_forgottenGroups.State.MayHaveForgottenAnyGroup);
-        foreach (var vote in _votes.Values) vote.SendReport(_forgottenGroups.State, effects);
+        Invariant.That(!_forgottenGroups.MissingHistory.MayHaveForgottenAnyGroup);
+        foreach (var voting in _votingByGroup.Values) voting.SendReport(_forgottenGroups.MissingHistory, effects);
     }
 
     private void ActivatePrimaryIfFormed(string group, GroupPrimary? formed, Effects effects)
@@ -291,7 +291,7 @@ public sealed class GroupQuorum : IComponent
         effects.Raise(new GroupPrimaryFormed(group, primary));
         UpdateDecision(group, hasOwnQuorum: true, effects);
         // Write last, so that the members do not wait for the disk a second time.
-        _votes[group].PersistFormedPrimary(effects);
+        _votingByGroup[group].PersistFormedPrimary(effects);
     }
 
     /// <summary>
@@ -330,12 +330,12 @@ public sealed class GroupQuorum : IComponent
     /// <summary>
     /// Returns the group's voting state, creating it if needed; null if this node already remembers too many groups.
     /// </summary>
-    private DynamicVoting? GetOrCreateVote(string group)
+    private DynamicVoting? GetOrCreateVoting(string group)
     {
-        if (_votes.TryGetValue(group, out var vote) || _votes.Count >= MaxRememberedGroups) return vote;
-        vote = CreateEmptyVoting(group);
-        _votes.Add(group, vote);
-        return vote;
+        if (_votingByGroup.TryGetValue(group, out var voting) || _votingByGroup.Count >= MaxRememberedGroups) return voting;
+        voting = CreateEmptyVoting(group);
+        _votingByGroup.Add(group, voting);
+        return voting;
     }
 
     /// <summary>Creates a voting state that knows no primary, with a new key for its record on disk.</summary>

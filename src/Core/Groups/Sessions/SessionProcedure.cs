@@ -20,7 +20,7 @@ internal sealed class SessionProcedure<THead, TMember>(
     internal override bool Owns(string key) => key.StartsWith(prefix, StringComparison.Ordinal);
 
     internal override bool IsValidCall(StateAction call) =>
-        call.Kind == StateActionKind.Call && IsNameKey(call.Key) && call.Data.DecodesAs<SessionCall>(Accepts);
+        call.Kind == StateActionKind.Call && IsNameKey(call.Key) && call.Data.DecodesAs<SessionCall>(IsValidSessionCall);
 
     /// <summary>Whether the key is the prefix and a valid name, and so is the key of an object.</summary>
     internal bool IsNameKey(string key) => Owns(key) && key.Length <= prefix.Length + SessionLimits.Name
@@ -53,11 +53,11 @@ internal sealed class SessionProcedure<THead, TMember>(
     private bool IsFullFor(StateEditor state, string key)
     {
         var entryCount = state.FindByPrefix(prefix).Count();
-        var reserve = state.Find(key) is null ? SessionLimits.Programs : 0;
-        return entryCount >= SessionLimits.Entries - reserve;
+        var reservedEntries = state.Find(key) is null ? SessionLimits.Programs : 0;
+        return entryCount >= SessionLimits.Entries - reservedEntries;
     }
 
-    private bool Accepts(SessionCall call)
+    private bool IsValidSessionCall(SessionCall call)
     {
         // The call that opens a session is the only one without a session number.
         if ((call.Step == SessionStep.Open) != (call.Session == 0)) return false;

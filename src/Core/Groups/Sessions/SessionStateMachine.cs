@@ -93,16 +93,16 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     protected abstract void OnJoin(Payload data);
 
     /// <summary>Handles a request that a client makes in its open session.</summary>
-    protected abstract void OnRequest(Session<TMember> member, Payload data);
+    protected abstract void OnRequest(Session<TMember> worker, Payload data);
 
     /// <summary>Handles the cancellation of the member's request with the given number.</summary>
-    protected virtual void OnCancel(Session<TMember> member, ulong requestNumber)
+    protected virtual void OnCancel(Session<TMember> worker, ulong requestNumber)
     {
     }
 
     /// <summary>Handles the expiry of the member's timer.</summary>
     /// <param name="areNodesOff">The timer has ended early, because the nodes that it waited for are off.</param>
-    protected virtual void OnTimer(Session<TMember> member, bool areNodesOff)
+    protected virtual void OnTimer(Session<TMember> party, bool areNodesOff)
     {
     }
 
@@ -115,7 +115,7 @@ internal abstract class SessionStateMachine<THead, TMember>(StateEditor state, s
     /// Called when members have left or died. They are closed, but stay in <see cref="Members"/> until they are
     /// removed.
     /// </summary>
-    protected virtual void OnMembersGone(IReadOnlyList<Session<TMember>> gone, bool hasDied)
+    protected virtual void OnMembersGone(IReadOnlyList<Session<TMember>> goneParties, bool hasDied)
     {
     }
 

@@ -42,10 +42,10 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
     private ulong[] _joinTerms = [];
 
     // The last event that was raised; null until the state has been current.
-    private StateCurrent? _lastReport;
+    private StateCurrent? _lastEvent;
 
     /// <summary>Whether the state has been current in some view of this incarnation.</summary>
-    public bool WasCurrent => _lastReport is not null;
+    public bool WasCurrent => _lastEvent is not null;
 
     /// <summary>Updates the set of joiners for the view whose quorum has been decided.</summary>
     public void OnQuorumDecided(QuorumDecided decided)
@@ -88,8 +88,8 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
     /// </summary>
     public void ReportIfCurrent(ViewId view, Effects effects)
     {
-        var isFirstReportInView = _lastReport?.View != view;
-        if (isFirstReportInView)
+        var isFirstEventInView = _lastEvent?.View != view;
+        if (isFirstEventInView)
         {
             if (view == ViewId.None || !IsCurrentIn(view)) return;
             if (!WasCurrent) StateNotifier.ReportAll(machine, isCurrent: true, effects);
@@ -100,14 +100,14 @@ internal sealed class CatchUpTracker(NodeId self, ReplicatedLog log, StateMachin
             return;
         }
 
-        _lastReport = new StateCurrent(view, _joiners.IsEmpty) { CatchingUp = _returnedJoiners & _joiners };
-        effects.Raise(_lastReport);
+        _lastEvent = new StateCurrent(view, _joiners.IsEmpty) { CatchingUp = _returnedJoiners & _joiners };
+        effects.Raise(_lastEvent);
     }
 
     private bool AreJoinersAsLastReported() =>
-        _lastReport is not null
-        && _lastReport.HaveJoinersCaughtUp == _joiners.IsEmpty
-        && _lastReport.CatchingUp == (_returnedJoiners & _joiners);
+        _lastEvent is not null
+        && _lastEvent.HaveJoinersCaughtUp == _joiners.IsEmpty
+        && _lastEvent.CatchingUp == (_returnedJoiners & _joiners);
 
     /// <summary>Whether a member of a new view counts as a joiner, whose marker is awaited.</summary>
     private bool IsJoiner(Member member, View view)

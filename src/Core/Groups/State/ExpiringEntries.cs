@@ -21,7 +21,7 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
     /// The bounds of the interval between checkpoints, which is otherwise a tenth of the remaining time. A starting
     /// node counts from the last checkpoint, so without checkpoints restarts could keep an entry alive forever.
     /// </summary>
-    private const long MinRecordIntervalTicks = TimeSpan.TicksPerMinute, MaxRecordIntervalTicks = TimeSpan.TicksPerHour;
+    private const long MinCheckpointIntervalTicks = TimeSpan.TicksPerMinute, MaxCheckpointIntervalTicks = TimeSpan.TicksPerHour;
 
     private readonly SortedDictionary<string, Countdown> _byKey = new(StringComparer.Ordinal);
     private readonly SortedDictionary<(long Due, long Order), Countdown> _byDueTime = [];
@@ -108,19 +108,19 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
         if (entry is not { Data.Bytes.IsEmpty: false }) return;
 
         // If a procedure owns the key, it decides the timeout. Otherwise the entry's data is its time to live.
-        var owner = machine.FindOwner(key);
-        var timeLeft = owner is null ? entry.Data.Unpack<TimeLeft>().Time : owner.GetTimeout(entry);
+        var owningProcedure = machine.FindOwner(key);
+        var timeLeft = owningProcedure is null ? entry.Data.Unpack<TimeLeft>().Time : owningProcedure.GetTimeout(entry);
         if (timeLeft is not { } remaining) return;
         var expiresAt = now + remaining;
 
         // A checkpoint leaves the entry's revision unchanged, and must not extend the countdown that is running.
         if (previous?.Revision == entry.Changed && previous.ExpiresAt < expiresAt) expiresAt = previous.ExpiresAt;
-        var nextRecord =
-            now.Ticks + Math.Clamp((expiresAt - now).Ticks / 10, MinRecordIntervalTicks, MaxRecordIntervalTicks);
-        var due = owner is null ? Math.Min(expiresAt.Ticks, nextRecord) : expiresAt.Ticks;
+        var nextCheckpointTicks =
+            now.Ticks + Math.Clamp((expiresAt - now).Ticks / 10, MinCheckpointIntervalTicks, MaxCheckpointIntervalTicks);
+        var due = owningProcedure is null ? Math.Min(expiresAt.Ticks, nextCheckpointTicks) : expiresAt.Ticks;
         _lastSequenceNumber++;
         var countdown = new Countdown(
-            key, entry.Changed, expiresAt, (due, _lastSequenceNumber), IsProcedureTimer: owner is not null);
+            key, entry.Changed, expiresAt, (due, _lastSequenceNumber), IsProcedureTimer: owningProcedure is not null);
         _byKey.Add(key, countdown);
         _byDueTime.Add(countdown.Schedule, countdown);
     }

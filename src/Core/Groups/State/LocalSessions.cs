@@ -43,19 +43,19 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     }
 
     /// <summary>Closes a session or cancels a request, because its client has cancelled it or has exited.</summary>
-    public void OnCallEnded(CallEnded ended, int level, Effects effects)
+    public void OnCallEnded(CallEnded ended, int protocolLevel, Effects effects)
     {
-        if (_calls.Count == 0 || Find(ended.Call) is not { } call) return;
-        _calls.Remove(call.Number);
-        Invariant.That(call.IsSession || _calls.ContainsKey(call.Session), call.Session);
+        if (_calls.Count == 0 || FindOpenCall(ended.Call) is not { } call) return;
+        _calls.Remove(call.CommandNumber);
+        Invariant.That(call.IsSession || _calls.ContainsKey(call.SessionCommandNumber), call.SessionCommandNumber);
         if (!call.IsSession)
         {
-            SubmitStep(call, SessionStep.Cancel, call.Number, effects);
+            SubmitStep(call, SessionStep.Cancel, call.CommandNumber, effects);
             return;
         }
 
-        UndoUnanswered(call, level, effects);
-        SubmitStep(call, ended.HasDied ? SessionStep.Die : SessionStep.Leave, call.Number, effects);
+        UndoUnanswered(call, protocolLevel, effects);
+        SubmitStep(call, ended.HasDied ? SessionStep.Die : SessionStep.Leave, call.CommandNumber, effects);
         CloseSession(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
     }
 
@@ -65,12 +65,12 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     /// </summary>
     public void Undo(ClientCall unseenCall, Effects effects)
     {
-        if (Find(unseenCall) is { CanUndo: true } openCall)
+        if (FindOpenCall(unseenCall) is { CanUndo: true } openCall)
         {
-            _calls.Remove(openCall.Number);
+            _calls.Remove(openCall.CommandNumber);
             effects.Answer(
                 unseenCall, new ProgramRefused(RefusalReason.NotAsked, "the client has taken the request back"));
-            SubmitStep(openCall, SessionStep.Cancel, openCall.Number, effects);
+            SubmitStep(openCall, SessionStep.Cancel, openCall.CommandNumber, effects);
             return;
         }
 
@@ -78,21 +78,21 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
         var session = _calls.Values.FirstOrDefault(each => each.LastUndoableCall?.Call == unseenCall);
         if (session?.LastUndoableCall is not { } call) return;
         session.LastUndoableCall = null;
-        SubmitStep(call, SessionStep.Cancel, call.Number, effects);
+        SubmitStep(call, SessionStep.Cancel, call.CommandNumber, effects);
     }
 
     /// <summary>
     /// Ends all sessions as lost, because this node can no longer deliver every result. The other clients see them as
     /// having died.
     /// </summary>
-    public void EndAllAsLost(string reason, int level, Effects effects)
+    public void EndAllAsLost(string reason, int protocolLevel, Effects effects)
     {
         if (_calls.Count == 0) return;
         foreach (var call in _calls.Values)
         {
             effects.Answer(call.Call, new ProgramRefused(RefusalReason.Lost, reason));
             if (!call.IsSession) continue;
-            UndoUnanswered(call, level, effects);
+            UndoUnanswered(call, protocolLevel, effects);
             SubmitStep(call, SessionStep.Die, about: 0, effects);
         }
 
@@ -118,7 +118,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
                     effects.Answer(call.Call, answer.Answer, answer.IsLast);
                     if (answer.IsLast) _calls.Remove(number);
                     if (call.CanUndo && answer.Answer is not ProgramRefused)
-                        _calls[call.Session].LastUndoableCall = call;
+                        _calls[call.SessionCommandNumber].LastUndoableCall = call;
                     break;
                 case SessionTimer timer:
                     Invariant.That(call.IsSession);
@@ -174,7 +174,7 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
             var lost = call.SeenNodes - view.Nodes;
             if (lost.IsEmpty || call.LastReportedView == view.Id) continue;
             call.LastReportedView = view.Id;
-            var report = new SessionCall(SessionStep.NodesLost, call.Session, lost.Bits);
+            var report = new SessionCall(SessionStep.NodesLost, call.SessionCommandNumber, lost.Bits);
             requests.Submit(CreateCommand(call.Key, report), call: null, effects, onlyIn: view.Id);
         }
     }
@@ -184,13 +184,13 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     {
         // A request within a session names the client's call that opened it. A request that names none opens a session.
         var session =
-            request.Session is { } openingCallNumber ? Find(request.Call with { Number = openingCallNumber }) : null;
+            request.Session is { } openingCallNumber ? FindOpenCall(request.Call with { Number = openingCallNumber }) : null;
         // For a request within a session, the key is a prefix that tells the kind, such as barriers or queues.
         var isSessionOfSameKind =
             session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
         var step = session is null ? SessionStep.Open : SessionStep.Act;
         var key = session?.Key ?? request.Key;
-        var command = CreateCommand(key, new SessionCall(step, session?.Number ?? 0, About: 0, request.Data));
+        var command = CreateCommand(key, new SessionCall(step, session?.CommandNumber ?? 0, About: 0, request.Data));
         var isSessionUnknown = request.Session is not null && !isSessionOfSameKind;
         var refusal = FindRefusal(command, isSessionUnknown, isAvailable);
         if (refusal is not null)
@@ -200,8 +200,8 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
         }
 
         var number = requests.Submit(command, call: null, effects);
-        Invariant.That(session is null || session.Number < number, session?.Number, number);
-        _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number, request.CanUndo));
+        Invariant.That(session is null || session.CommandNumber < number, session?.CommandNumber, number);
+        _calls.Add(number, new OpenCall(request.Call, key, number, session?.CommandNumber ?? number, request.CanUndo));
     }
 
     /// <summary>Returns the answer with which a request must be refused; null if it can be submitted.</summary>
@@ -218,12 +218,12 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     /// a worker that has already exited, because the end of its session is not yet committed. Only this node knows that
     /// the worker never saw the message. Without a cancellation, that would count as a failed attempt of the message.
     /// </summary>
-    private void UndoUnanswered(OpenCall session, int level, Effects effects)
+    private void UndoUnanswered(OpenCall session, int protocolLevel, Effects effects)
     {
-        if (level < FeatureLevel.UnseenMessages) return;
+        if (protocolLevel < FeatureLevel.UnseenMessages) return;
         foreach (var call in _calls.Values)
-            if (call.CanUndo && call.Session == session.Number)
-                SubmitStep(call, SessionStep.Cancel, call.Number, effects);
+            if (call.CanUndo && call.SessionCommandNumber == session.CommandNumber)
+                SubmitStep(call, SessionStep.Cancel, call.CommandNumber, effects);
     }
 
     /// <summary>
@@ -232,12 +232,12 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     /// </summary>
     private void Withdraw(SessionWithdrawal withdrawal, Effects effects)
     {
-        if (Find(withdrawal.Call) is not { IsSession: false, IsWithdrawn: false } call) return;
+        if (FindOpenCall(withdrawal.Call) is not { IsSession: false, IsWithdrawn: false } call) return;
         // The withdrawal's key is a prefix that tells the kind, such as barriers. It must match the request's kind.
         if (!call.Key.StartsWith(withdrawal.Key, StringComparison.Ordinal)) return;
-        Invariant.That(_calls.ContainsKey(call.Session), call.Session);
+        Invariant.That(_calls.ContainsKey(call.SessionCommandNumber), call.SessionCommandNumber);
         call.IsWithdrawn = true;
-        SubmitStep(call, SessionStep.Cancel, call.Number, effects);
+        SubmitStep(call, SessionStep.Cancel, call.CommandNumber, effects);
     }
 
     private static StateCommand CreateCommand(string key, SessionCall call) =>
@@ -259,9 +259,9 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     private void CloseSession(OpenCall session, ClientAnswer answer, Effects effects)
     {
         Invariant.That(session.IsSession);
-        foreach (var call in _calls.Values.Where(each => each.Session == session.Number).ToArray())
+        foreach (var call in _calls.Values.Where(each => each.SessionCommandNumber == session.CommandNumber).ToArray())
         {
-            _calls.Remove(call.Number);
+            _calls.Remove(call.CommandNumber);
             effects.Answer(call.Call, answer);
         }
     }
@@ -269,16 +269,16 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     /// <summary>Submits a step of the call's session to the log. No client waits for its result.</summary>
     /// <param name="about">What the step refers to: the number of a request, or the revision of a timer.</param>
     private void SubmitStep(OpenCall call, SessionStep step, ulong about, Effects effects) =>
-        requests.Submit(CreateCommand(call.Key, new SessionCall(step, call.Session, about)), call: null, effects);
+        requests.Submit(CreateCommand(call.Key, new SessionCall(step, call.SessionCommandNumber, about)), call: null, effects);
 
-    private OpenCall? Find(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);
+    private OpenCall? FindOpenCall(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);
 
     /// <summary>A session, or an unanswered request that was made in a session.</summary>
-    /// <param name="Number">The number that this node gave the call's command when it submitted it to the log.</param>
-    /// <param name="Session">The same kind of number, for the command that opened the session.</param>
-    private sealed record OpenCall(ClientCall Call, string Key, ulong Number, ulong Session, bool CanUndo)
+    /// <param name="CommandNumber">The number that this node gave the call's command when it submitted it to the log.</param>
+    /// <param name="SessionCommandNumber">The same kind of number, for the command that opened the session.</param>
+    private sealed record OpenCall(ClientCall Call, string Key, ulong CommandNumber, ulong SessionCommandNumber, bool CanUndo)
     {
-        public bool IsSession => Number == Session;
+        public bool IsSession => CommandNumber == SessionCommandNumber;
 
         /// <summary>For a session: its last answered request that can be undone.</summary>
         public OpenCall? LastUndoableCall { get; set; }

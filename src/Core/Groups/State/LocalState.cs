@@ -12,7 +12,7 @@ namespace Ocf.Groups;
 /// Changes are queued and handled in batches. A batch is applied in memory, the whole state is written as a snapshot,
 /// and the clients are answered once that write is durable. The next batch waits until then.
 /// </remarks>
-internal sealed class LocalState(ComponentContext node)
+internal sealed class LocalState(ComponentContext context)
 {
     private const int MaxWaitingChanges = 256;
 
@@ -40,7 +40,7 @@ internal sealed class LocalState(ComponentContext node)
 
     private StateMachine Machine => _machine ??= new StateMachine(procedures: []);
 
-    private StateReaders Readers => _readers ??= new StateReaders(node, Machine);
+    private StateReaders Readers => _readers ??= new StateReaders(context, Machine);
 
     public static bool IsLocalKey(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
 
@@ -116,17 +116,17 @@ internal sealed class LocalState(ComponentContext node)
         Invariant.That(_level >= FeatureLevel.ReplicatedState, _level);
         // The answers must wait until the write is durable, and the host delays only the effects that follow a write.
         // But the write needs the results of the changes. So collect the answers first, and emit them after the write.
-        var localEffects = new Effects();
+        var deferredAnswers = new Effects();
         // Limit the batch, so that the record, which keeps only the last MaxResults results, has all those of the batch.
         var changes = _waitingChanges.GetRange(0, Math.Min(_waitingChanges.Count, MaxResults / 2));
         _waitingChanges.RemoveRange(0, changes.Count);
         foreach (var change in changes)
         {
-            var result = Apply(change.ToCommand(), localEffects);
-            localEffects.Answer(change.Call, new StateChanged(result));
+            var result = Apply(change.ToCommand(), deferredAnswers);
+            deferredAnswers.Answer(change.Call, new StateChanged(result));
         }
-        Invariant.That(localEffects.Count >= changes.Count, localEffects.Count, changes.Count);
-        Readers.BeforeSnapshot(keepsRemovals: false, localEffects);
+        Invariant.That(deferredAnswers.Count >= changes.Count, deferredAnswers.Count, changes.Count);
+        Readers.PrepareForSnapshot(keepsRemovals: false, deferredAnswers);
         var (head, chunks) = Machine.CreateSnapshot();
         Invariant.That(Machine.Bytes <= StateLimits.LocalTotal, Machine.Bytes);
 
@@ -136,15 +136,15 @@ internal sealed class LocalState(ComponentContext node)
             [.. chunks.SelectMany(chunk => chunk.Results).TakeLast(MaxResults)],
             chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>().SingleOrDefault());
         effects.Write(new LocalRecord(head with { Pieces = 1 }, mergedChunk));
-        for (var i = 0; i < localEffects.Count; i++)
+        for (var i = 0; i < deferredAnswers.Count; i++)
         {
-            Invariant.That(localEffects[i].Kind == EffectKind.Answer, localEffects[i].Kind);
-            var answered = (Answered)localEffects[i].Event;
+            Invariant.That(deferredAnswers[i].Kind == EffectKind.Answer, deferredAnswers[i].Kind);
+            var answered = (Answered)deferredAnswers[i].Event;
             effects.Answer(answered.Call, answered.Answer, answered.IsLast);
         }
 
         // The host delivers this message only once the record is durable.
-        effects.Send(node.Self, new LocalStateKept());
+        effects.Send(context.Self, new LocalStateKept());
         _isWriting = true;
     }
 
@@ -159,8 +159,8 @@ internal sealed class LocalState(ComponentContext node)
         // The state machine applies only log entries, so wrap the command in one, although there is no log.
         var position = Machine.LastApplied.Position + 1;
         var entry =
-            new LogEntry(new LogPoint(Term: 0, position), new ProgramCall(node.Self, _incarnation, position), command);
-        var result = Machine.Apply(entry, new StateEditor(Machine, node));
+            new LogEntry(new LogPoint(Term: 0, position), new ProgramCall(context.Self, _incarnation, position), command);
+        var result = Machine.Apply(entry, new StateEditor(Machine, context));
         Readers.OnApplied(effects);
         return result;
     }

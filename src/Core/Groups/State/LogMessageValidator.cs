@@ -13,13 +13,13 @@ namespace Ocf.Groups;
 /// incarnation of the requesting node.
 /// </remarks>
 internal sealed class LogMessageValidator(
-    NodeId self, LogMember member, ReplicatedLog log, StateMachine machine, PendingRequests requests)
+    NodeId self, LogMember logMember, ReplicatedLog log, StateMachine machine, PendingRequests requests)
 {
     /// <summary>Returns whether the message may be handled. Otherwise it is reported, and must be dropped.</summary>
     public bool Validate(NodeId from, Message message, Effects effects)
     {
         // A message of another view needs no check, because its handler ignores it.
-        if (member.View is not { } view || GetViewId(message) != view.Id) return true;
+        if (logMember.View is not { } view || GetViewId(message) != view.Id) return true;
         if (!view.Contains(from) || !IsWellFormed(from, message, view))
         {
             effects.ReportInvalid(from, message);
@@ -51,7 +51,7 @@ internal sealed class LogMessageValidator(
     private bool IsWellFormed(NodeId from, Message message, View view) => message switch
     {
         EntriesGiven given => given.Entries.All(entry => IsWellFormed(entry, view)),
-        EntriesKept kept => member.LocalLeader is not { } leader || leader.IsPlausibleAcknowledgement(kept),
+        EntriesKept kept => logMember.LocalLeader is not { } leader || leader.IsPlausibleAcknowledgement(kept),
         CommandGiven given => CommandValidator.IsValid(given.Command, hasCaller: true, machine),
         LogLed led => from == view.Coordinator && view.Contains(led.Leader),
         _ => true,
@@ -81,9 +81,9 @@ internal sealed class LogMessageValidator(
 
         // A newly committed point must be in this node's log.
         CommitAdvanced { At: var at } =>
-            from == member.Leader && (at.Position <= member.CommitIndex || log.Contains(at)),
-        PieceGiven => from == member.Leader,
-        NewestIs newest => from == member.Leader && requests.HasIssuedNumber(newest.Number),
+            from == logMember.Leader && (at.Position <= logMember.CommitIndex || log.Contains(at)),
+        PieceGiven => from == logMember.Leader,
+        NewestIs newest => from == logMember.Leader && requests.HasIssuedNumber(newest.Number),
         _ => true,
     };
 
@@ -95,7 +95,7 @@ internal sealed class LogMessageValidator(
         point.Position > machine.LastApplied.Position && point.Term < machine.LastApplied.Term;
 
     /// <summary>Whether the sender is the known leader, or no leader is known yet.</summary>
-    private bool CanBeLeader(NodeId from) => member.Leader is null || from == member.Leader;
+    private bool CanBeLeader(NodeId from) => logMember.Leader is null || from == logMember.Leader;
 
     /// <summary>Returns false if the caller is this node's own incarnation, which never sent that request.</summary>
     private bool IsPlausibleCaller(ProgramCall? caller)
@@ -114,7 +114,7 @@ internal sealed class LogMessageValidator(
         foreach (var entry in batch.Entries)
         {
             var isAtCommittedPosition =
-                entry.At.Position >= snapshotPosition && entry.At.Position <= member.CommitIndex;
+                entry.At.Position >= snapshotPosition && entry.At.Position <= logMember.CommitIndex;
             if (isAtCommittedPosition && !log.Contains(entry.At)) return false;
         }
 

@@ -113,7 +113,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         ],
         Hears =
         [
-            typeof(ViewInstalled), .. Tenure.Events, typeof(LeaveBegun), typeof(CallEnded),
+            typeof(ViewInstalled), .. Tenure.SubscribedEvents, typeof(LeaveBegun), typeof(CallEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest), typeof(DecisionsWanted),
             typeof(Reconfigured), typeof(VotesChanged), typeof(SessionWithdrawal), typeof(TakeoverBegun),
             typeof(ElectorateEstablished), typeof(StateQueried), typeof(SessionUndo),
@@ -184,7 +184,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         if (input.Event is Message received && !_validator.Validate(from, received, effects)) return;
         _logMember.Now = input.Now;
         if (_logMember.LocalLeader is { } leader) leader.Now = input.Now;
-        _holds.OnTenureChanged(_tenure.Handle(input), effects);
+        _holds.OnClientLeaseChanged(_tenure.Handle(input), effects);
         switch (input.Event)
         {
             case EntriesGiven given:
@@ -422,7 +422,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
     {
         // After a takeover or in a new generation, a new leader skips revisions so that fencing tokens keep growing.
         // It does so by replacing the state with a snapshot.
-        var isStateReplaced = _logMember.TrySkipRevisions(_editor, effects);
+        var isStateReplaced = _logMember.TryStartLeadingAfterGap(_editor, effects);
         if (isStateReplaced) OnStateReplaced(effects);
         var view = _logMember.View?.Id ?? ViewId.None;
         RedirectRequestsToLeader(view, effects);
@@ -484,7 +484,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
         if (_machine.LastApplied.Position <= _log.Snapshot.At.Position) return;
 
         // The snapshot records where entries were removed, so that watches can resume from it.
-        var removals = _readers.BeforeSnapshot(keepsRemovals: _level >= FeatureLevel.RemovalMarks, effects);
+        var removals = _readers.PrepareForSnapshot(keepsRemovals: _level >= FeatureLevel.RemovalMarks, effects);
         var (head, chunks) = _machine.CreateSnapshot();
         _log.Compact(new StateSnapshot(head with { Removals = removals }, chunks), effects);
     }
@@ -529,7 +529,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IFindingSource, IB
             _componentCommands.OnStateReplaced(lastRequest.Number, effects);
         }
 
-        _holds.OnReplaced(effects);
+        _holds.OnStateReplaced(effects);
         _sessions.EndAllAsLost("this node has fallen too far behind the others", _level, effects);
         _readers.OnStateReplaced(_log.Snapshot.Head, effects);
         _expiringEntries.OnStateReplaced(_logMember.Now);

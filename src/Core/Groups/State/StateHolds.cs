@@ -61,7 +61,7 @@ internal sealed class StateHolds(
             return;
         }
 
-        if (hold.IsExclusive && !tenure.IsValid)
+        if (hold.IsExclusive && !tenure.MayClientsHold)
         {
             _deferredRequests.Add(hold);
             return;
@@ -78,7 +78,7 @@ internal sealed class StateHolds(
     /// nodes might grant it the entry and then revoke the grant. This node would apply the grant first, and tell the
     /// client that it holds an entry which it has already lost.
     /// </summary>
-    public void OnTenureChanged(ClientLeaseChange change, Effects effects)
+    public void OnClientLeaseChanged(ClientLeaseChange change, Effects effects)
     {
         if (change == ClientLeaseChange.Confirmed) BeginDeferred(effects);
         if (change != ClientLeaseChange.Ended) return;
@@ -123,11 +123,11 @@ internal sealed class StateHolds(
     public void OnApplied(LogEntry entry, StateResult result, Effects effects)
     {
         if (_holds.Count == 0) return;
-        if (entry.Caller is { } caller) UpdateHolds(caller, result.Outcome, effects);
+        if (entry.Caller is { } caller) ReportHoldState(caller, result.Outcome, effects);
         foreach (var change in machine.Changes)
         {
-            UpdateHolds(change.Before, effects);
-            UpdateHolds(change.After, effects);
+            ReportHoldState(change.Before, effects);
+            ReportHoldState(change.After, effects);
         }
 
         // A freed permit changes no entry of the waiters behind it, so they must be checked separately.
@@ -135,15 +135,15 @@ internal sealed class StateHolds(
         var waiting =
             _holds.Where(each => each.Value is { ReportedState: HoldState.Waiting, Request.Permits: not null });
         foreach (var (number, hold) in waiting.OrderBy(each => each.Value.Key, StringComparer.Ordinal).ToArray())
-            UpdateHolds(number, hold, StateOutcome.Done, effects);
+            ReportHoldState(number, hold, StateOutcome.Done, effects);
     }
 
     /// <summary>Checks all holds again after a snapshot has replaced the state.</summary>
-    public void OnReplaced(Effects effects)
+    public void OnStateReplaced(Effects effects)
     {
         foreach (var (number, hold) in _holds.ToArray())
             if (!requests.IsPending(number))
-                UpdateHolds(number, hold, StateOutcome.Done, effects);
+                ReportHoldState(number, hold, StateOutcome.Done, effects);
         Invariant.That(machine.Changes.Count == 0, machine.Changes.Count);
     }
 
@@ -157,7 +157,7 @@ internal sealed class StateHolds(
     {
         Invariant.That(!tenure.Fenced.Contains(self), tenure.Fenced, self);
         var actions = new List<StateAction>();
-        var laterActions = new List<StateAction>();
+        var secondCommandActions = new List<StateAction>();
         foreach (var (node, oldestIncarnation, newestIncarnation, isOnlyExclusive) in machine.GetHolders())
         {
             // The incarnation is zero if the node is not in the view.
@@ -177,12 +177,12 @@ internal sealed class StateHolds(
             else if (incarnation == 0)
             {
                 if (!isOnlyExclusive) actions.Add(nodeOverAction with { Kind = StateActionKind.NodeLeft });
-                if (tenure.HasOwnershipEnded(node)) laterActions.Add(nodeOverAction);
+                if (tenure.HasOwnershipEnded(node)) secondCommandActions.Add(nodeOverAction);
             }
         }
 
         if (actions.Count > 0) leader.Propose(new StateCommand(Conditions: [], actions), effects);
-        if (laterActions.Count > 0) leader.Propose(new StateCommand(Conditions: [], laterActions), effects);
+        if (secondCommandActions.Count > 0) leader.Propose(new StateCommand(Conditions: [], secondCommandActions), effects);
     }
 
     private static bool FreesPermit(StateChange change) =>
@@ -209,26 +209,26 @@ internal sealed class StateHolds(
     }
 
     /// <summary>Updates the local holds among the entry's holder and waiters.</summary>
-    private void UpdateHolds(StateEntry? entry, Effects effects)
+    private void ReportHoldState(StateEntry? entry, Effects effects)
     {
         if (entry?.Holder is not { } holder) return;
         Invariant.That(holder.Life > 0, holder.Life);
-        UpdateHolds(holder, StateOutcome.Done, effects);
-        foreach (var (caller, _) in entry.Waiting) UpdateHolds(caller, StateOutcome.Done, effects);
+        ReportHoldState(holder, StateOutcome.Done, effects);
+        foreach (var (caller, _) in entry.Waiting) ReportHoldState(caller, StateOutcome.Done, effects);
     }
 
     /// <summary>Updates the hold that this request has asked for, if it belongs to a local client.</summary>
-    private void UpdateHolds(ProgramCall caller, StateOutcome outcome, Effects effects)
+    private void ReportHoldState(ProgramCall caller, StateOutcome outcome, Effects effects)
     {
         Invariant.That(caller.Number > 0, caller.Number);
         var isOfThisIncarnation = caller.Node == self && caller.Life == requests.Incarnation;
         if (isOfThisIncarnation && _holds.TryGetValue(caller.Number, out var hold))
-            UpdateHolds(caller.Number, hold, outcome, effects);
+            ReportHoldState(caller.Number, hold, outcome, effects);
     }
 
     /// <summary>Reports the state of a hold to its client, if it has changed.</summary>
     /// <param name="outcome">The reason to report if the request neither holds the entry nor waits for it.</param>
-    private void UpdateHolds(ulong number, Hold hold, StateOutcome outcome, Effects effects)
+    private void ReportHoldState(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
         var caller = new ProgramCall(self, requests.Incarnation, number);
         var entry = machine.Find(hold.Key);

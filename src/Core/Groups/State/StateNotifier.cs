@@ -46,16 +46,16 @@ internal sealed class StateNotifier(StateMachine machine)
             RaiseMirroredChanges(written, removed, effects);
         }
 
-        List<ClusterEntry>? clusterEntries = null;
+        List<ClusterEntry>? internalEntries = null;
         for (var i = 0; i < unmirroredCount; i++)
         {
             var (key, _, after, _) = changes[i];
             var isInternalEntry = ClusterEntry.IsMeant(key);
             if (!isInternalEntry) continue;
-            clusterEntries ??= new(changes.Count);
-            clusterEntries.Add(new ClusterEntry(key, after?.Value, after?.Changed ?? 0));
+            internalEntries ??= new(changes.Count);
+            internalEntries.Add(new ClusterEntry(key, after?.Value, after?.Changed ?? 0));
         }
-        if (clusterEntries is not null) effects.Raise(new ClusterEntriesChanged(clusterEntries, IsWhole: false));
+        if (internalEntries is not null) effects.Raise(new ClusterEntriesChanged(internalEntries, IsWhole: false));
     }
 
     /// <summary>Flushes the collected audit records. Called after the last command of a step.</summary>
@@ -72,16 +72,16 @@ internal sealed class StateNotifier(StateMachine machine)
     /// </param>
     public static void ReportAll(StateMachine machine, bool isCurrent, Effects effects, bool isReplaced = false)
     {
-        var entries = new List<ClusterEntry>();
+        var internalEntries = new List<ClusterEntry>();
         var mirrored = new List<StateEntry>();
         foreach (var entry in machine.FindEntries(key: "", isPrefix: true))
             if (IsMirrored(machine, entry.Key)) mirrored.Add(entry);
-            else if (ClusterEntry.IsMeant(entry.Key)) entries.Add(new(entry.Key, entry.Value, entry.Changed));
-        effects.Raise(new ClusterEntriesChanged(entries, IsWhole: true, isCurrent));
-        var hasAuditRecords = machine.Trail.LastNumber > 0;
+            else if (ClusterEntry.IsMeant(entry.Key)) internalEntries.Add(new(entry.Key, entry.Value, entry.Changed));
+        effects.Raise(new ClusterEntriesChanged(internalEntries, IsWhole: true, isCurrent));
+        var hasAuditRecords = machine.AuditTrail.LastNumber > 0;
         if (isReplaced || mirrored.Count > 0 || hasAuditRecords)
         {
-            var auditRecords = machine.Trail.GetRecordsAfter(0);
+            var auditRecords = machine.AuditTrail.GetRecordsAfter(0);
             effects.Raise(new MirroredEntriesChanged(mirrored, Removed: [], IsWhole: true) { Audited = auditRecords });
         }
     }

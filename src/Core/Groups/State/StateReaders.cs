@@ -74,7 +74,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// an empty answer now, which advances its client to the current revision.
     /// </summary>
     /// <returns>The removal marks to store in the snapshot; empty unless <paramref name="keepsRemovals"/>.</returns>
-    public Payload BeforeSnapshot(bool keepsRemovals, Effects effects)
+    public Payload PrepareForSnapshot(bool keepsRemovals, Effects effects)
     {
         foreach (var watch in _watches.Values)
         {
@@ -87,7 +87,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             var resumableFrom = keepsRemovals ? _allRemovals.GetLastRemovalRevision(watch.Read.Key) : _appliedRevision;
             if (watch.LastSentRevision >= resumableFrom) continue;
             watch.LastSentRevision = _appliedRevision;
-            Send(watch.Read, _appliedRevision, isWhole: false, entries: [], removals: [], effects);
+            SendInBatches(watch.Read, _appliedRevision, isWhole: false, entries: [], removals: [], effects);
         }
 
         return keepsRemovals ? _allRemovals.ToStored() : default;
@@ -121,7 +121,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         if (_watches.Count == 0) return;
         foreach (var (_, watch) in _watches)
         {
-            var wasSent = Send(watch.Read, change, effects);
+            var wasSent = SendInBatches(watch.Read, change, effects);
             if (wasSent) watch.LastSentRevision = change.Revision;
         }
     }
@@ -180,9 +180,9 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         Invariant.That(!read.IsPrefix || read.Key.Length <= StateLimits.Key, read.Key.Length);
         var entries = machine.FindEntries(read.Key, read.IsPrefix);
         if (CoversAuditTrail(read))
-            entries = entries.Concat(machine.Trail.GetRecordsAfter(0).Select(record => record.ToEntry()))
+            entries = entries.Concat(machine.AuditTrail.GetRecordsAfter(0).Select(record => record.ToEntry()))
                 .OrderBy(entry => entry.Key, StringComparer.Ordinal);
-        Send(
+        SendInBatches(
             read,
             machine.LastApplied.Position,
             isWhole: true,
@@ -196,14 +196,14 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         Invariant.That(watch.IsWatch);
         foreach (var change in _recentChanges)
             if (change.Revision > watch.After)
-                Send(watch, change, effects);
+                SendInBatches(watch, change, effects);
         // The client learns that it has everything, even if nothing was changed.
-        Send(watch, machine.LastApplied.Position, isWhole: false, entries: [], removals: [], effects);
+        SendInBatches(watch, machine.LastApplied.Position, isWhole: false, entries: [], removals: [], effects);
     }
 
     /// <summary>Sends a command's changes to the entries that the client watches.</summary>
     /// <returns>False if the command changed none of them.</returns>
-    private bool Send(ReadState watch, Change change, Effects effects)
+    private bool SendInBatches(ReadState watch, Change change, Effects effects)
     {
         Invariant.That(change.EntryChanges.Length > 0, change.EntryChanges.Length);
         var entryChanges = (CoversAuditTrail(watch) ? change.WithAuditTrail : change.EntryChanges)
@@ -215,7 +215,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         var writtenEntries = entryChanges.Select(entryChange => entryChange.After).OfType<StateEntry>();
         var removals = entryChanges.Where(entryChange => entryChange.After is null)
             .Select(entryChange => new EntryGone(entryChange.Key, entryChange.Reason));
-        Send(watch, change.Revision, isWhole: false, writtenEntries, removals, effects);
+        SendInBatches(watch, change.Revision, isWhole: false, writtenEntries, removals, effects);
         return true;
     }
 
@@ -223,7 +223,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// Sends entries and removals, split into as many answers as needed. With <paramref name="isWhole"/>, the first
     /// answer makes the client discard what it knew before, and the later ones add to it.
     /// </summary>
-    private void Send(
+    private void SendInBatches(
         ReadState read, ulong revision, bool isWhole, IEnumerable<StateEntry> entries, IEnumerable<EntryGone> removals,
         Effects effects)
     {

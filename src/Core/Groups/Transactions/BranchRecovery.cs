@@ -26,7 +26,7 @@ internal static class BranchRecovery
             return [];
         var commitKeyPrefix = TransactionEntries.GetCommitKey(request.Participant, branch: "");
         var orders = new List<BranchOrder>();
-        var inDoubt = new SortedSet<string?>(SubordinateTransactions.GetInDoubtNames(entries), StringComparer.Ordinal);
+        var undecidedTransactions = new SortedSet<string?>(SubordinateTransactions.GetInDoubtNames(entries), StringComparer.Ordinal);
 
         // Commit every branch that has a commit entry, unless its transaction is part of an outer transaction whose
         // coordinator has not decided yet.
@@ -34,7 +34,7 @@ internal static class BranchRecovery
         {
             if (!entry.Key.StartsWith(commitKeyPrefix, StringComparison.Ordinal)) continue;
             var branch = entry.Key[commitKeyPrefix.Length..];
-            if (!inDoubt.Contains(TransactionEntries.ParseTransactionName(branch, domain)))
+            if (!undecidedTransactions.Contains(TransactionEntries.ParseTransactionName(branch, domain)))
                 orders.Add(new BranchOrder(request.Participant, branch, BranchAction.Commit));
         }
 

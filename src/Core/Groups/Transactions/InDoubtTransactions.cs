@@ -62,12 +62,12 @@ internal sealed class InDoubtTransactions
             {
                 // This is a commit entry.
                 var name = ParseTransactionName(key);
-                transactionsByName[name] = new(name, IsPrepared: false, BeganAt(value));
+                transactionsByName[name] = new(name, IsPrepared: false, ParseStartTime(value));
             }
             else if (subordinate.State == SubordinateState.Prepared)
             {
                 transactionsByName[subordinate.Name] =
-                    new(subordinate.Name, IsPrepared: true, BeganAt(subordinate.Text));
+                    new(subordinate.Name, IsPrepared: true, ParseStartTime(subordinate.Text));
             }
         }
         return
@@ -87,7 +87,7 @@ internal sealed class InDoubtTransactions
             : key;
 
     /// <summary>Returns the timestamp with which clients begin a transaction's text; null if there is none.</summary>
-    private static string? BeganAt(string text)
+    private static string? ParseStartTime(string text)
     {
         var firstWord = text.Split(' ')[0];
         var isTimestamp = firstWord.Length == ExampleTimestamp.Length && firstWord[^1] == ExampleTimestamp[^1];

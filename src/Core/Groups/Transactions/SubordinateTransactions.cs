@@ -51,16 +51,16 @@ internal static class SubordinateTransactions
     /// change that is conditional on the entry's revision, and is called again with the result. That repeats at most
     /// three times, because an entry changes no more often.
     /// </summary>
-    public static void ApplyDecision(DecideSubordinate request, ComponentCommandDone done, Effects effects)
+    public static void ApplyDecision(DecideSubordinate request, ComponentCommandDone previousCommand, Effects effects)
     {
         var key = TransactionEntries.GetSubordinateKey(request.Participant, request.Branch);
-        var entry = done.Seen.FirstOrDefault(candidate => candidate.Key == key);
+        var entry = previousCommand.Seen.FirstOrDefault(candidate => candidate.Key == key);
         var subordinate = entry is null ? null : SubordinateEntry.Read(key, entry.Value);
         var requestedState = request.IsCommit ? SubordinateState.Committed : SubordinateState.RolledBack;
         var requestedOutcome = request.IsCommit ? TransactionOutcome.Committed : TransactionOutcome.RolledBack;
 
         // After a conflict or an unknown result, the entries that were read still show how to go on.
-        var canContinue = done.Result.Outcome is StateOutcome.Done or StateOutcome.Conflict or StateOutcome.Unknown;
+        var canContinue = previousCommand.Result.Outcome is StateOutcome.Done or StateOutcome.Conflict or StateOutcome.Unknown;
 
         // The outcome is null if the entry must be changed first.
         TransactionOutcome? outcome = subordinate?.State switch
@@ -93,7 +93,7 @@ internal static class SubordinateTransactions
             ? new StateAction(StateActionKind.Set, key, updated.Value)
             : new StateAction(StateActionKind.Remove, key);
         var rollsBack = isPrepared && !request.IsCommit;
-        StateAction[] actions = [entryAction, .. rollsBack ? RevokeCommitDecision(subordinate.Name, done.Seen) : []];
+        StateAction[] actions = [entryAction, .. rollsBack ? RevokeCommitDecision(subordinate.Name, previousCommand.Seen) : []];
         var entryIsUnchanged = new StateCondition(key, entry.Changed);
         effects.Raise(CreateReadCommand(request) with { Command = new([entryIsUnchanged], actions) });
     }

@@ -38,7 +38,7 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
     private IReadOnlyList<BranchReport> _branches = [];
 
     // The client's report that is not answered yet; null if there is none.
-    private ClientCall? _pendingReport;
+    private ClientCall? _pendingReportCall;
 
     // The branch of an outer transaction that this one carries out, whose coordinator then has the final decision; null
     // for an ordinary transaction.
@@ -73,17 +73,17 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
     }
 
     /// <summary>Handles the client's report on its branches, and moves to the next phase.</summary>
-    public void OnReport(ReportBranches report, Effects effects)
+    public void OnBranchesReported(ReportBranches report, Effects effects)
     {
         var hasValidSuperiorName =
             report.Superior is null || TransactionEntries.IsParticipant(report.Superior.Participant);
-        if (_pendingReport is not null || !hasValidSuperiorName || !IsValidReport(report.Branches))
+        if (_pendingReportCall is not null || !hasValidSuperiorName || !IsValidReport(report.Branches))
         {
             effects.Answer(report.Call, new TransactionTold(TransactionOutcome.Invalid, _branchPrefix, Orders: []));
             return;
         }
 
-        _pendingReport = report.Call;
+        _pendingReportCall = report.Call;
         if (Phase == TransactionPhase.Over)
         {
             OnCompletionReport(report.Branches, effects);
@@ -100,7 +100,7 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
 
         // The report has been answered, unless the answer waits for a command of the replicated state.
         Invariant.That(
-            _pendingReport is null || Phase == TransactionPhase.Deciding || _outcome == TransactionOutcome.Mixed);
+            _pendingReportCall is null || Phase == TransactionPhase.Deciding || _outcome == TransactionOutcome.Mixed);
     }
 
     /// <summary>Refuses the transaction, because its entry could not be created, or not in time.</summary>
@@ -173,7 +173,7 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
     /// <summary>Handles the end of any client request, whether it was cancelled or its client has died.</summary>
     public void OnCallEnded(ClientCall call, Effects effects)
     {
-        if (call == _pendingReport) _pendingReport = null;
+        if (call == _pendingReportCall) _pendingReportCall = null;
         if (call != Call) return;
         HasClientLeft = true;
         if (Phase is not (TransactionPhase.Deciding or TransactionPhase.Over)) CloseOpenEntry(effects);
@@ -185,7 +185,7 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
     /// </summary>
     private bool IsValidReport(IReadOnlyList<BranchReport> branches)
     {
-        Invariant.That(_pendingReport is null);
+        Invariant.That(_pendingReportCall is null);
         var reportedNames = branches.Select(branch => (branch.Participant, branch.Branch)).ToArray();
         var expectedNames = _branches.Select(branch => (branch.Participant, branch.Branch)).ToArray();
         return Phase switch
@@ -301,7 +301,7 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
     /// <summary>Handles the client's report on carrying out the decision.</summary>
     private void OnCompletionReport(IReadOnlyList<BranchReport> branches, Effects effects)
     {
-        Invariant.That(Phase == TransactionPhase.Over && _pendingReport is not null);
+        Invariant.That(Phase == TransactionPhase.Over && _pendingReportCall is not null);
         if (branches.Any(branch => branch.State == BranchState.Contradicted))
         {
             StoreHeuristicOutcome(branches, effects);
@@ -340,8 +340,8 @@ internal sealed class Transaction(ulong number, BeginTransaction beginRequest, s
 
         // A committed transaction never orders a rollback, and no other orders a commit.
         Invariant.That(action != (IsCommitted ? BranchAction.Rollback : BranchAction.Commit));
-        if (_pendingReport is not { } call) return;
-        _pendingReport = null;
+        if (_pendingReportCall is not { } call) return;
+        _pendingReportCall = null;
         BranchOrder[] orders = action is { } branchAction
             ? [.. _branches.Select(branch => new BranchOrder(branch.Participant, branch.Branch, branchAction))]
             : [];

@@ -20,27 +20,27 @@ internal static class TransactionCommands
     /// Returns the command that stores the domain's name unless one exists (revision zero means "no entry"), and reads
     /// the stored name back. The first transaction of a cluster submits it.
     /// </summary>
-    public static ComponentCommand CreateNameDomain(ulong number, ulong revision, string domain) => new(
+    public static ComponentCommand CreateDomainNaming(ulong number, ulong openEntryRevision, string domain) => new(
         new StateCommand(
             [new StateCondition(TransactionEntries.Domain, Revision: 0)],
             [new StateAction(StateActionKind.Set, TransactionEntries.Domain, domain)]),
-        new NameDomainTag(number, revision), TransactionEntries.Domain);
+        new NameDomainTag(number, openEntryRevision), TransactionEntries.Domain);
 
     /// <summary>Records the decision to commit the branches, on condition that the transaction is still open.</summary>
     /// <param name="superior">
     /// The branch of an outer transaction, whose coordinator makes the final decision; null if there is none.
     /// </param>
     public static ComponentCommand CreateCommitDecision(
-        ulong number, string name, ulong revision, IReadOnlyList<BranchReport> branches, BeginTransaction beginRequest,
+        ulong number, string name, ulong openEntryRevision, IReadOnlyList<BranchReport> branches, BeginTransaction beginRequest,
         SuperiorBranch? superior)
     {
         var openKey = TransactionEntries.GetOpenKey(name);
         var text = beginRequest.Text;
         Invariant.That(branches.All(branch => branch.State == BranchState.Prepared));
-        var commits = branches.Select(branch => new StateAction(
+        var commitEntryWrites = branches.Select(branch => new StateAction(
             StateActionKind.Set, TransactionEntries.GetCommitKey(branch.Participant, branch.Branch), text));
-        var conditions = new List<StateCondition> { new(openKey, revision) };
-        var actions = commits.Prepend(new StateAction(StateActionKind.Remove, openKey)).ToList();
+        var conditions = new List<StateCondition> { new(openKey, openEntryRevision) };
+        var actions = commitEntryWrites.Prepend(new StateAction(StateActionKind.Remove, openKey)).ToList();
         if (superior is not null)
         {
             // The subordinate entry suspends the decision until the outer coordinator decides. It must not exist yet.

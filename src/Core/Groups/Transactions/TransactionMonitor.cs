@@ -40,7 +40,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     private long _committedCount;
 
     // True unless this node has lost quorum, or the cluster's protocol level is too low for transactions.
-    private bool _isQuorate;
+    private bool _acceptsRequests;
 
     public static ComponentKind Kind { get; } = new("transactions", "replicated", Family: 14)
     {
@@ -105,7 +105,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 _inDoubt.OnEntriesChanged(changed);
                 break;
             case QuorumDecided decided:
-                _isQuorate = !decided.IsLost && decided.View.Level >= FeatureLevel.Transactions;
+                _acceptsRequests = !decided.IsLost && decided.View.Level >= FeatureLevel.Transactions;
                 break;
             case Started started:
                 _incarnation = started.Incarnation;
@@ -128,8 +128,8 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     private void OnReport(ReportBranches report, Effects effects)
     {
         // A report names its transaction by the number of the same client's call that began it.
-        var transaction = FindByBeginCall(report.Call with { Number = report.Transaction });
-        if (transaction is not null) transaction.OnReport(report, effects);
+        var transaction = FindTransactionByBeginCall(report.Call with { Number = report.Transaction });
+        if (transaction is not null) transaction.OnBranchesReported(report, effects);
         else Refuse(report, TransactionOutcome.Invalid, effects);
     }
 
@@ -167,7 +167,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         }
     }
 
-    private Transaction? FindByBeginCall(ClientCall beginCall) => _transactions.Values.FirstOrDefault(
+    private Transaction? FindTransactionByBeginCall(ClientCall beginCall) => _transactions.Values.FirstOrDefault(
         transaction => transaction.Call.Session == beginCall.Session && transaction.Call.Number == beginCall.Number);
 
     private static void Refuse(ClientRequest request, TransactionOutcome outcome, Effects effects) =>
@@ -178,7 +178,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     private bool TryAdmit(ClientRequest request, string participant, Effects effects)
     {
         var isValid = TransactionEntries.IsParticipant(participant);
-        if (isValid && _isQuorate) return true;
+        if (isValid && _acceptsRequests) return true;
         Refuse(request, isValid ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
         return false;
     }
@@ -189,7 +189,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         var isTimeoutValid = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience;
         var isGroupNameValid = !begin.QuorumOf.Contains(StateTopic.Separator);
         var isValid = isTimeoutValid && isGroupNameValid;
-        if (!isValid || !_isQuorate || _transactions.Count >= MaxTransactions)
+        if (!isValid || !_acceptsRequests || _transactions.Count >= MaxTransactions)
         {
             Refuse(begin, isValid ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
             return;
@@ -219,7 +219,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 // The domain has no name yet, so this is the cluster's first transaction. Propose this node's
                 // incarnation, in hexadecimal, as the name. If another node is faster, the result has that node's name.
                 var name = string.Create(CultureInfo.InvariantCulture, $"{_incarnation:x}");
-                effects.Raise(TransactionCommands.CreateNameDomain(beginTag.Number, revision, name));
+                effects.Raise(TransactionCommands.CreateDomainNaming(beginTag.Number, revision, name));
                 break;
             case BeginTag beginTag:
                 OnOpenFailed(beginTag.Number, effects);

@@ -73,9 +73,9 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 
     private void OnPropose(ProposeVote propose, Effects effects)
     {
-        var (member, proposal) = propose;
-        var action = new VoterAct(proposal, Ballot: null, GetVotesIfUnequal(), configuration.MemberNodes);
-        effects.Raise(new SessionRequest(propose.Call, Prefix, member, action.Pack()));
+        var (joinCallNumber, proposal) = propose;
+        var action = new VoterAct(proposal, Ballot: null, GetNodeVotesIfUnequal(), configuration.MemberNodes);
+        effects.Raise(new SessionRequest(propose.Call, Prefix, joinCallNumber, action.Pack()));
     }
 
     private void OnJoin(JoinVoting join, Effects effects)
@@ -98,7 +98,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 
         // The quorum rule is null if the cluster's quorum is enough.
         var quorum = VotingQuorum.FromRules(rules, configuration)?.WithClusterVotes(
-            configuration.MemberNodes, GetVotesIfUnequal());
+            configuration.MemberNodes, GetNodeVotesIfUnequal());
 
         // A client without weight is a subscriber, to which no admission rule applies.
         var admission = join.Weight > 0 ? join.Admission : null;
@@ -108,7 +108,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     }
 
     /// <summary>Returns the quorum votes of each configured member node; an empty list if they are all equal.</summary>
-    private List<int> GetVotesIfUnequal()
+    private List<int> GetNodeVotesIfUnequal()
     {
         var votes = configuration.MemberNodes.Select(node => configuration.Nodes[node.Index].Votes).ToList();
         Invariant.That(votes.Count is > 0 and <= NodeSet.Capacity);
@@ -151,17 +151,17 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         if (voter.Quorum is not { } quorum) return true;
 
         // Last, the nodes that last had quorum, is recorded only by the group itself, so a request must leave it empty.
-        if (!quorum.Last.IsEmpty || !AreValidVotes(quorum.Voters, quorum.Votes)) return false;
+        if (!quorum.Last.IsEmpty || !AreValidNodeVotes(quorum.Voters, quorum.Votes)) return false;
 
         // Only the majority rule uses unequal votes.
         return quorum.Votes.Count == 0 || quorum.Rule == GroupQuorumRule.Majority;
     }
 
     /// <summary>Validates a proposal or ballot in the log. The client's proposal request is rebuilt for that.</summary>
-    private static bool IsValidAction(VoterAct action) => AreValidVotes(action.Nodes, action.Votes)
+    private static bool IsValidAction(VoterAct action) => AreValidNodeVotes(action.Nodes, action.Votes)
         && (action.Proposal is null || FindValidationError(new ProposeVote(Member: 0, action.Proposal)) is null);
 
     /// <summary>Whether the list is empty (equal votes), or has a count of zero or more for each node.</summary>
-    private static bool AreValidVotes(NodeSet nodes, IReadOnlyList<int> votes) =>
+    private static bool AreValidNodeVotes(NodeSet nodes, IReadOnlyList<int> votes) =>
         votes.Count == 0 || (votes.Count == nodes.Count && votes.All(voteCount => voteCount >= 0));
 }

@@ -42,7 +42,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     /// The group's quorum rule; null if the cluster's quorum is enough. The rule is removed when the last client
     /// leaves.
     /// </summary>
-    private VotingQuorum? Quorum => State.Find(_quorumRuleKey)?.Data.Unpack<VotingQuorum>();
+    private VotingQuorum? QuorumRule => State.Find(_quorumRuleKey)?.Data.Unpack<VotingQuorum>();
 
     private IEnumerable<VoterSession> AdmittedMembers => Members.Where(member => !member.Data.IsApplicant);
 
@@ -60,13 +60,13 @@ internal sealed class VotingProtocol(StateEditor state, string key)
 
     protected override void OnJoin(Payload data)
     {
-        Invariant.That(Members.Count > 0 || Quorum is null);
-        var voter = data.Unpack<VoterEntry>();
+        Invariant.That(Members.Count > 0 || QuorumRule is null);
+        var joiningClient = data.Unpack<VoterEntry>();
 
         // The first client sets the quorum rule. A later one must name the same rule, or none.
-        if (voter.Quorum is { } requestedRule && Members.Count == 0)
+        if (joiningClient.Quorum is { } requestedRule && Members.Count == 0)
             State.Put(_quorumRuleKey, "", requestedRule.Pack());
-        if (voter.Quorum is not null && !HasSameQuorumRule(voter.Quorum))
+        if (joiningClient.Quorum is not null && !HasSameQuorumRule(joiningClient.Quorum))
         {
             Refuse(RefusalReason.OtherRules, "the group has another quorum rule");
             return;
@@ -75,35 +75,35 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         // The first voter sets the admission rule, and every later voter inherits it. The rule does not apply to a
         // subscriber (a client without weight). So firstVoter is null if the client is a subscriber, or if the group
         // has no voters yet.
-        var firstVoter = voter.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
-        if (voter.Admission is not null && firstVoter is not null && voter.Admission != firstVoter.Admission)
+        var firstVoter = joiningClient.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
+        if (joiningClient.Admission is not null && firstVoter is not null && joiningClient.Admission != firstVoter.Admission)
         {
             Refuse(RefusalReason.OtherRules, "the group has another rule for admission");
             return;
         }
 
-        var admission = (firstVoter ?? voter).Admission;
+        var admission = (firstVoter ?? joiningClient).Admission;
         var needsAdmission = firstVoter?.Admission is not null;
-        var member = AddSession(voter with { Quorum = null, Admission = admission, IsApplicant = needsAdmission });
+        var member = AddSession(joiningClient with { Quorum = null, Admission = admission, IsApplicant = needsAdmission });
         Invariant.That(!ProposalVoters.Contains(member));
 
         // A new voter is announced to all members. A new subscriber only gets the list of voters itself.
         if (!needsAdmission) SendVoterList(member.Data.Weight > 0 ? AdmittedMembers : new[] { member });
     }
 
-    protected override void OnRequest(VoterSession member, Payload data)
+    protected override void OnRequest(VoterSession worker, Payload data)
     {
-        Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
+        Invariant.That(worker.IsOpen && worker.Call.Node == State.Caller.Node);
         var action = data.Unpack<VoterAct>();
-        if (member.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this client yet");
+        if (worker.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this client yet");
         else if (action.Proposal is { } proposal) OnProposal(proposal, action);
-        else if (action.Ballot is { } ballot) OnBallot(member, ballot);
+        else if (action.Ballot is { } ballot) OnBallot(worker, ballot);
     }
 
-    protected override void OnTimer(VoterSession member, bool areNodesOff)
+    protected override void OnTimer(VoterSession party, bool areNodesOff)
     {
-        Invariant.That(Head.Proposal is not null && IsVotePending(member));
-        member.Data = member.Data with { IsTardy = true };
+        Invariant.That(Head.Proposal is not null && IsVotePending(party));
+        party.Data = party.Data with { IsTardy = true };
     }
 
     /// <summary>
@@ -139,9 +139,9 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     }
 
     /// <summary>Whether the group has a quorum rule of its own, and these nodes do not meet it.</summary>
-    private bool FailsQuorumRule(NodeSet nodes) => Quorum is { } rule && !rule.IsMetBy(nodes);
+    private bool FailsQuorumRule(NodeSet nodes) => QuorumRule is { } rule && !rule.IsMetBy(nodes);
 
-    private bool HasSameQuorumRule(VotingQuorum requested) => Quorum is { } rule && rule.IsSameRuleAs(requested);
+    private bool HasSameQuorumRule(VotingQuorum requested) => QuorumRule is { } rule && rule.IsSameRuleAs(requested);
 
     /// <summary>
     /// Under dynamic voting, where a quorum is a majority of the nodes that last had one, stores the nodes that have
@@ -149,7 +149,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     /// </summary>
     private void UpdateDynamicQuorum()
     {
-        if (Quorum is not { } rule) return;
+        if (QuorumRule is not { } rule) return;
         var updated = rule.WithLastQuorum(GetNodes(Voters));
         if (updated != rule) State.Put(_quorumRuleKey, "", updated.Pack());
     }
@@ -193,8 +193,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     {
         // A proposal carries the cluster's current nodes and their quorum votes. The group's quorum rule adopts them,
         // unless another proposal is under way.
-        if (Head.Proposal is null && Quorum?.WithClusterVotes(action.Nodes, action.Votes) is { } updatedRule
-            && updatedRule != Quorum)
+        if (Head.Proposal is null && QuorumRule?.WithClusterVotes(action.Nodes, action.Votes) is { } updatedRule
+            && updatedRule != QuorumRule)
             State.Put(_quorumRuleKey, "", updatedRule.Pack());
 
         var eligibleVoters = Voters.Where(voter => voter.Id != proposal.Expel).ToArray();
@@ -306,7 +306,7 @@ internal sealed class VotingProtocol(StateEditor state, string key)
     private void ConcludeProposal(Proposal proposal, CountedVote[] votes, bool isApproved, bool lacksQuorum = false)
     {
         Invariant.That(Head.Proposal is not null && (votes.Length == 0) == (proposal.Limit is null));
-        Invariant.That(!lacksQuorum || (!isApproved && Quorum is not null));
+        Invariant.That(!lacksQuorum || (!isApproved && QuorumRule is not null));
         var stateValue = isApproved ? proposal.State ?? Head.State : Head.State;
         var result = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, stateValue, lacksQuorum);
         foreach (var member in AdmittedMembers) SendAnswer(member.Call, result);

@@ -113,7 +113,7 @@ internal sealed class LockClients(
         ownLock.IsOrphan = false;
         ownLock.SetParent(parent);
         locks.BindCall(lockRequest.Call, ownLock);
-        requests.ReleaseIfUnneeded(previousParent, effects);
+        requests.ReleaseOrphanIfChildless(previousParent, effects);
         effects.Answer(lockRequest.Call, ownLock.ToAnswer(LockOutcome.Granted), isLast: false);
         PendingLockRequests.NotifyIfBlocking(ownLock, effects);
         return null;

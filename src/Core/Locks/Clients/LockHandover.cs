@@ -9,10 +9,10 @@ namespace Ocf.Locks;
 /// and it rebuilds its table by asking every member. The answer has the granted locks of this node's clients, and the
 /// values (the data stored with each name) of the names that this node mastered before.
 /// </summary>
-/// <param name="values">
+/// <param name="inheritedValues">
 /// The lock values that this node knows from an earlier view, in which it was their master.
 /// </param>
-internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values)
+internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> inheritedValues)
 {
     // By the master's node index; null until that master has asked.
     private readonly HandoverSnapshot?[] _snapshots = new HandoverSnapshot?[view.Nodes.IndexLimit];
@@ -23,7 +23,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
     /// </summary>
     public IReadOnlyList<BroughtValue> UnfetchedValues =>
     [
-        .. values.Where(value => _snapshots[LockMasterSelector.MasterOf(value.Name, view).Index] is null),
+        .. inheritedValues.Where(value => _snapshots[LockMasterSelector.MasterOf(value.Name, view).Index] is null),
         .. _snapshots.OfType<HandoverSnapshot>().SelectMany(snapshot => snapshot.UnfetchedValues),
     ];
 
@@ -34,7 +34,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
         Invariant.That(view.Contains(master));
         var snapshot = _snapshots[master.Index] ?? new HandoverSnapshot(
             [.. locks.All.Where(ownLock => ownLock.Mode is not null && ownLock.Master == master)],
-            [.. values.Where(value => LockMasterSelector.MasterOf(value.Name, view) == master)]);
+            [.. inheritedValues.Where(value => LockMasterSelector.MasterOf(value.Name, view) == master)]);
         _snapshots[master.Index] = snapshot;
         return snapshot.CreatePart(view.Id, startIndex, locks.LastUncleanNumber);
     }
@@ -43,7 +43,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
     /// A snapshot of everything for one master, taken at its first request and sent in parts. The master grants nothing
     /// until it has all parts, so the only possible change to a lock meanwhile is its release.
     /// </summary>
-    private sealed class HandoverSnapshot(OwnLock[] locks, BroughtValue[] values)
+    private sealed class HandoverSnapshot(OwnLock[] locks, BroughtValue[] inheritedValues)
     {
         /// <summary>The size in bytes at which a message is full.</summary>
         private const int TargetMessageBytes = 12 << 10;
@@ -54,13 +54,13 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
         // The number of items that have been sent. Items are numbered with the locks first, and the values after them.
         private int _sentItemCount;
 
-        public IEnumerable<BroughtValue> UnfetchedValues => values.Skip(Math.Max(0, _sentItemCount - locks.Length));
+        public IEnumerable<BroughtValue> UnfetchedValues => inheritedValues.Skip(Math.Max(0, _sentItemCount - locks.Length));
 
-        public LocksBrought CreatePart(ViewId view, int startIndex, ulong lastSpoilt)
+        public LocksBrought CreatePart(ViewId view, int startIndex, ulong lastUncleanLockNumber)
         {
             var partLocks = new List<BroughtLock>();
             var partValues = new List<BroughtValue>();
-            var itemCount = locks.Length + values.Length;
+            var itemCount = locks.Length + inheritedValues.Length;
             var nextIndex = Math.Min(startIndex, itemCount);
             var bytes = 0;
             bool HasRoom() => bytes < TargetMessageBytes && partLocks.Count + partValues.Count < LockLimits.Parts;
@@ -70,7 +70,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
             {
                 if (nextIndex >= locks.Length)
                 {
-                    var value = values[nextIndex - locks.Length];
+                    var value = inheritedValues[nextIndex - locks.Length];
                     partValues.Add(value);
                     bytes += EstimateBytes(value.Name, value.Value);
                 }
@@ -90,7 +90,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
             Invariant.That(nextIndex > startIndex || nextIndex == itemCount);
             Invariant.That(partLocks.Count + partValues.Count <= LockLimits.Parts);
             var isLast = nextIndex == itemCount;
-            return new LocksBrought(view, startIndex, nextIndex, isLast, partLocks, partValues, lastSpoilt);
+            return new LocksBrought(view, startIndex, nextIndex, isLast, partLocks, partValues, lastUncleanLockNumber);
         }
 
         private static int EstimateBytes(string name, LockValue value) =>

@@ -97,7 +97,7 @@ internal sealed class LockListQueries
         response.Number <= _lastQueryNumber
             && (!_openQueries.TryGetValue(response.Number, out var query) || query.IsWaitingFor(from));
 
-    private static bool SortsAfter(string name, string other) => string.CompareOrdinal(name, other) > 0;
+    private static bool SortsAfter(string key, string otherKey) => string.CompareOrdinal(key, otherKey) > 0;
 
     /// <summary>One client's request to list locks, with the members' answers so far.</summary>
     private sealed class Query(ulong number, ListLocks request)

@@ -30,22 +30,22 @@ internal sealed class LockPurges(
         var parentPrefix = parent?.ChildKeyPrefix;
         var key = hasName ? LockKey.Combine(parentPrefix, request.Name) : parentPrefix ?? "";
         var members = view?.Nodes ?? NodeSet.Empty;
-        var nodes = members.Where(node => request.Node == "" || context.Configuration.FindNode(request.Node) == node);
+        var targetMembers = members.Where(node => request.Node == "" || context.Configuration.FindNode(request.Node) == node);
         if (isParentMissing)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.ParentNotGranted));
         else if (hasName && LockRequestValidator.Validate(request.Name, key) is { } error)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.Invalid, error));
         else if (view is null || _openPurges.Count == MaxOpenPurges)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.Unavailable));
-        else if (nodes.IsEmpty)
+        else if (targetMembers.IsEmpty)
             effects.Answer(
                 request.Call, LockTold.ForOutcome(LockOutcome.Invalid, "that node is no member: see 'ocf status'"));
         else
         {
-            Invariant.That(_openPurges.Count < MaxOpenPurges && (nodes - view.Nodes).IsEmpty);
+            Invariant.That(_openPurges.Count < MaxOpenPurges && (targetMembers - view.Nodes).IsEmpty);
             _lastPurgeNumber++;
-            _openPurges.Add(new Purge(_lastPurgeNumber, request.Call) { PendingMembers = nodes });
-            effects.Send(nodes, new PurgeWanted(view.Id, _lastPurgeNumber, key, IsOnlyBelow: !hasName, request.Text));
+            _openPurges.Add(new Purge(_lastPurgeNumber, request.Call) { PendingMembers = targetMembers });
+            effects.Send(targetMembers, new PurgeWanted(view.Id, _lastPurgeNumber, key, IsOnlyBelow: !hasName, request.Text));
         }
     }
 

@@ -23,7 +23,7 @@ internal sealed record PendingLockRequest(
     private Instant? _unsentSince = RequestedAt;
 
     // The total time that the request had spent unsent when it was last sent.
-    private TimeSpan _pausedDuration;
+    private TimeSpan _totalUnsentTime;
 
     /// <summary>The request's sequence number within this incarnation of the node.</summary>
     public ulong RequestNumber { get; set; }
@@ -64,7 +64,7 @@ internal sealed record PendingLockRequest(
 
         // Time spent unsent extends the timeout, by at most Grace. While the request is still unsent, that time is not
         // known yet, so the full Grace is assumed.
-        var extension = IsSent && _pausedDuration < Grace ? _pausedDuration : Grace;
+        var extension = IsSent && _totalUnsentTime < Grace ? _totalUnsentTime : Grace;
         return RequestedAt + Timeout + extension;
     }
 
@@ -75,7 +75,7 @@ internal sealed record PendingLockRequest(
     public void MarkSent(Instant now)
     {
         Invariant.That(_unsentSince is not null && WithdrawalReason is null);
-        _pausedDuration += now - _unsentSince.Value;
+        _totalUnsentTime += now - _unsentSince.Value;
         _unsentSince = null;
     }
 }

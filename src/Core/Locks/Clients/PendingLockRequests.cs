@@ -23,7 +23,7 @@ namespace Ocf.Locks;
 /// </remarks>
 /// <param name="tryLockTimeout">How long a try-lock waits for its master.</param>
 internal sealed class PendingLockRequests(
-    OwnLockTable locks, LockOutbox outbox, OpenMasterTracker masters, DelegatedNames delegated, Tenure lease,
+    OwnLockTable locks, LockOutbox outbox, OpenMasterTracker masters, DelegatedNames delegatedNames, Tenure clientLease,
     TimeSpan tryLockTimeout)
 {
     /// <summary>The wait after which a transaction is suspected of being deadlocked.</summary>
@@ -108,13 +108,13 @@ internal sealed class PendingLockRequests(
         var parent = ownLock.Parent;
         locks.Remove(ownLock);
         SendRelease(ownLock, isClean, effects);
-        ReleaseIfUnneeded(parent, effects);
+        ReleaseOrphanIfChildless(parent, effects);
     }
 
     /// <summary>
     /// Releases an orphaned parent that was kept only for its persistent children, once it has none left.
     /// </summary>
-    public void ReleaseIfUnneeded(OwnLock? parent, Effects effects)
+    public void ReleaseOrphanIfChildless(OwnLock? parent, Effects effects)
     {
         Invariant.That(parent is null or { Mode: not null });
         if (parent is { IsOrphan: true, IsPersistent: false, HasChildren: false })
@@ -127,7 +127,7 @@ internal sealed class PendingLockRequests(
     /// </summary>
     public void OnTimeout(LockPatienceOver timer, Effects effects)
     {
-        if (FindUnanswered(timer) is not { Pending: { } request } ownLock) return;
+        if (FindLockOfTimer(timer) is not { Pending: { } request } ownLock) return;
         Invariant.That(request.ComputeDeadline() is not null);
         // The time that a request spends without a master moves its deadline, and another timer is then set.
         if (request.ComputeDeadline() != timer.Deadline) return;
@@ -150,7 +150,7 @@ internal sealed class PendingLockRequests(
     }
 
     /// <summary>Whether the timer belongs to a request that is no longer pending.</summary>
-    public bool IsStale(LockPatienceOver timer) => FindUnanswered(timer) is null;
+    public bool IsStale(LockPatienceOver timer) => FindLockOfTimer(timer) is null;
 
     /// <summary>
     /// Asks the coordinator to search for a deadlock, and repeats that for as long as the request waits.
@@ -180,7 +180,7 @@ internal sealed class PendingLockRequests(
     /// </summary>
     public void StartView(View view, Instant now, Effects effects)
     {
-        Invariant.That(delegated.Count == 0 && view.Id != _view?.Id);
+        Invariant.That(delegatedNames.Count == 0 && view.Id != _view?.Id);
         _view = view;
         foreach (var ownLock in locks.All.ToArray())
         {
@@ -196,7 +196,7 @@ internal sealed class PendingLockRequests(
     /// </summary>
     public void OnDelegated(string key, Instant now, Effects effects)
     {
-        Invariant.That(delegated.Contains(key));
+        Invariant.That(delegatedNames.Contains(key));
         foreach (var ownLock in locks.FindAll(key)) Resend(ownLock, now, effects);
     }
 
@@ -204,11 +204,11 @@ internal sealed class PendingLockRequests(
     public void OnMasterOpen(NodeId master, Instant now, Effects effects)
     {
         Invariant.That(masters.IsOpen(master));
-        SendWaiting(locks.All.Where(ownLock => ownLock.Master == master), now, effects);
+        SendUnsentRequests(locks.All.Where(ownLock => ownLock.Master == master), now, effects);
     }
 
     /// <summary>Sends those pending requests of the given locks that no master has yet.</summary>
-    public void SendWaiting(IEnumerable<OwnLock> candidates, Instant now, Effects effects)
+    public void SendUnsentRequests(IEnumerable<OwnLock> candidates, Instant now, Effects effects)
     {
         var waiting = candidates.Where(ownLock => ownLock.Pending is { IsSent: false });
 
@@ -223,7 +223,7 @@ internal sealed class PendingLockRequests(
     /// </summary>
     public void RevokeAll(Effects effects)
     {
-        Invariant.That(!lease.IsValid);
+        Invariant.That(!clientLease.MayClientsHold);
         foreach (var ownLock in locks.All.ToArray())
         {
             var isUnsentNewLock = ownLock is { Mode: null, Pending.IsSent: false };
@@ -238,7 +238,7 @@ internal sealed class PendingLockRequests(
     {
         // The lock may have been released while the decision was on its way. ApplyDecision then ignores the decision.
         if (locks.Find(decision.Number) is not { } ownLock) return true;
-        if (ownLock.Master != master || delegated.Contains(ownLock.Key)) return false;
+        if (ownLock.Master != master || delegatedNames.Contains(ownLock.Key)) return false;
         return (decision.Outcome, ownLock.Pending) switch
         {
             // The lock blocks another request, which only a granted lock can do.
@@ -361,7 +361,7 @@ internal sealed class PendingLockRequests(
 
         // Without a lease no value is sent, because others may have been granted the lock and have changed the value.
         var isMasterClosed = ownLock.Master is { } master && !masters.IsOpen(master);
-        var newest = isMasterClosed && lease.IsValid ? ownLock.NewestValue : null;
+        var newest = isMasterClosed && clientLease.MayClientsHold ? ownLock.NewestValue : null;
         if (isUncleanWriter && newest is { } value) newest = value with { IsStale = true };
         var kind = isClean ? LockOrderKind.Release : LockOrderKind.Abandon;
         QueueOrder(ownLock, new LockOrder(kind, ownLock.Number, ownLock.Key, Newest: newest), effects);
@@ -371,7 +371,7 @@ internal sealed class PendingLockRequests(
     /// Returns the timer's lock if the request for which the timer was set (<c>Turn</c>) is still pending, even if it
     /// is being withdrawn; otherwise null.
     /// </summary>
-    private OwnLock? FindUnanswered(LockPatienceOver timer) =>
+    private OwnLock? FindLockOfTimer(LockPatienceOver timer) =>
         locks.Find(timer.Number) is { } ownLock && ownLock.Pending?.RequestNumber == timer.Turn ? ownLock : null;
 
     /// <summary>
@@ -395,11 +395,11 @@ internal sealed class PendingLockRequests(
     {
         var request = ownLock.Pending;
         Invariant.That(request is { IsSent: false });
-        if (ownLock.Master is { } master && !masters.IsOpen(master) && !delegated.Contains(ownLock.Key))
+        if (ownLock.Master is { } master && !masters.IsOpen(master) && !delegatedNames.Contains(ownLock.Key))
         {
             masters.RequestOpen(master, effects);
         }
-        else if (ownLock.Master is not null && lease.IsValid)
+        else if (ownLock.Master is not null && clientLease.MayClientsHold)
         {
             request.MarkSent(now);
             request.IsIrrevocable = !ownLock.IsLockspace && request.ChangesValue;
@@ -419,7 +419,7 @@ internal sealed class PendingLockRequests(
     {
         Invariant.That((ownLock.Master is null) == (_view is null));
         if (ownLock.Master is { } master)
-            outbox.Add(delegated.Contains(ownLock.Key) ? outbox.Self : master, order, effects);
+            outbox.Add(delegatedNames.Contains(ownLock.Key) ? outbox.Self : master, order, effects);
     }
 
     /// <summary>

@@ -22,7 +22,7 @@ internal sealed class Delegations(View view)
     public IEnumerable<BroughtValue> ValuesForNextView =>
         from each in _byName
         where each.Value.DeferredOrders.Count > 0
-        select new BroughtValue(each.Key, LockValue.None, CreateUnknownWriter(each.Value.Delegate));
+        select new BroughtValue(each.Key, LockValue.None, CreateUnknownWriter(each.Value.DelegateNode));
 
     /// <summary>Whether a name that only one node uses may be delegated to that node.</summary>
     public bool MayDelegate(string name) => !_sharedNames.Contains(name);
@@ -44,10 +44,10 @@ internal sealed class Delegations(View view)
         if (order.Kind == LockOrderKind.Ask) _sharedNames.RecordRequest(order.Name, from);
         if (_byName.Count == 0 || !_byName.TryGetValue(order.Name, out var delegation)) return false;
         // Drop an order of the delegate: it was sent before the delegation arrived, and the delegate now handles it.
-        if (from == delegation.Delegate) return true;
+        if (from == delegation.DelegateNode) return true;
         Invariant.That(MayDelegate(order.Name));
         if (delegation.DeferredOrders.Count == 0)
-            outbox.Add(delegation.Delegate, new NameRecalled(view.Id, order.Name, delegation.Token), effects);
+            outbox.Add(delegation.DelegateNode, new NameRecalled(view.Id, order.Name, delegation.Token), effects);
         delegation.DeferredOrders.Add((from, order));
         return true;
     }
@@ -55,7 +55,7 @@ internal sealed class Delegations(View view)
     /// <summary>Whether a returned name is currently delegated to the sender, by the grant that it cites.</summary>
     public bool IsCurrent(NodeId from, NameReturned returned) =>
         _byName.TryGetValue(returned.Name, out var delegation)
-        && delegation.Delegate == from && delegation.Token == returned.Delegation;
+        && delegation.DelegateNode == from && delegation.Token == returned.Delegation;
 
     /// <summary>
     /// Ends the delegation of a name, which counts as shared from now on if another node has asked for it.
@@ -65,7 +65,7 @@ internal sealed class Delegations(View view)
     {
         _byName.Remove(name, out var delegation);
         Invariant.That(delegation is not null);
-        if (delegation.DeferredOrders.Count > 0) _sharedNames.Add(name, delegation.Delegate, effects);
+        if (delegation.DeferredOrders.Count > 0) _sharedNames.Add(name, delegation.DelegateNode, effects);
         return delegation.DeferredOrders;
     }
 
@@ -85,7 +85,7 @@ internal sealed class Delegations(View view)
     /// </summary>
     private ProgramCall CreateUnknownWriter(NodeId node) => new(node, view.IncarnationOf(node), Number: 0);
 
-    private sealed record Delegation(NodeId Delegate, ulong Token)
+    private sealed record Delegation(NodeId DelegateNode, ulong Token)
     {
         public List<(NodeId From, LockOrder Order)> DeferredOrders { get; } = [];
     }

@@ -22,8 +22,8 @@ namespace Ocf.Locks;
 /// after a new view, and <c>Delegations</c> tracks the names handed to other nodes. <c>DeadlockDetector</c> finds
 /// deadlocks in a <c>WaitGraph</c>.
 /// </remarks>
-/// <param name="delegated">The names that other masters have delegated to this node.</param>
-internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames delegated)
+/// <param name="delegatedToThisNode">The names that other masters have delegated to this node.</param>
+internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames delegatedToThisNode)
 {
     /// <summary>
     /// The low bits of a fencing token, which hold a counter within the view. The high bits hold the view's epoch.
@@ -34,7 +34,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     private readonly SortedDictionary<string, MasteredName> _names = new(StringComparer.Ordinal);
 
     // The names that this master has delegated to other nodes.
-    private readonly Delegations _delegations = new(view);
+    private readonly Delegations _delegatedToOthers = new(view);
     private readonly LockNotifier _notifier = new(outbox);
 
     // By member: the highest number of a lock that has ended there with changes that its master may not know.
@@ -54,7 +54,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     /// <summary>The lock values to pass on to the masters of the next view.</summary>
     public IEnumerable<BroughtValue> ValuesForNextView =>
         _names.Values.Select(each => each.GetValueForNextView(MayGrant(each.Name))).OfType<BroughtValue>()
-            .Concat(_delegations.ValuesForNextView);
+            .Concat(_delegatedToOthers.ValuesForNextView);
 
     /// <summary>The edges of the wait-for graph on all names that this node decides.</summary>
     public IEnumerable<LockWait> Waits => _names.Values.SelectMany(each => each.Queue.Waits);
@@ -67,7 +67,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     /// <remarks>The shift keeps the epoch and that one bit, which gives twice the epoch if the bit is zero.</remarks>
     public bool IsValidToken(ulong token) => token >> (CounterBits - 1) == 2 * view.Id.Epoch;
 
-    public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegations.IsCurrent(to, returned);
+    public bool HasDelegated(NodeId to, NameReturned returned) => IsOpen && _delegatedToOthers.IsCurrent(to, returned);
 
     /// <summary>Whether the reported locks were granted in earlier views, and have not been restored already.</summary>
     public bool CanRestore(NodeId from, LocksBrought report) => report.Locks.All(reported =>
@@ -106,16 +106,16 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     {
         Invariant.That(!IsOpen && view.Id.Epoch < 1UL << (64 - CounterBits));
         IsOpen = true;
-        var masteredEntries = _names.Values.Where(entry => !delegated.Contains(entry.Name)).ToArray();
-        var witnessed = 0;
+        var masteredEntries = _names.Values.Where(entry => !delegatedToThisNode.Contains(entry.Name)).ToArray();
+        var savedByWitnessCount = 0;
         foreach (var entry in masteredEntries)
         {
             var isValidOnlyByWitness = entry.FinishRecovery(WasReleasedCleanly);
-            if (isValidOnlyByWitness) witnessed++;
+            if (isValidOnlyByWitness) savedByWitnessCount++;
             Witnesses.ScheduleAppointment(entry, effects);
         }
 
-        return (masteredEntries.Count(entry => entry.Value.IsStale), witnessed);
+        return (masteredEntries.Count(entry => entry.Value.IsStale), savedByWitnessCount);
     }
 
     /// <summary>Handles a request, cancellation or release from a client on the given node.</summary>
@@ -124,7 +124,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         Invariant.That(view.Contains(from));
 
         // If the name is delegated, the order waits until the delegate has returned it.
-        if (_delegations.TryDefer(from, order, outbox, effects)) return;
+        if (_delegatedToOthers.TryDefer(from, order, outbox, effects)) return;
         var mayGrant = MayGrant(order.Name);
 
         // A lock that is released before this master opens sends its value along, which would otherwise be lost.
@@ -160,7 +160,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         // name were recalled, the master would get each request twice: as an order, and as part of the returned name.
         outbox.DropOrders(LockMasterSelector.MasterOf(grant.Delegated, view), grant.Delegated);
         Invariant.That(ownLock is null || ownLock.Key == grant.Delegated && ownLock.Pending is null);
-        delegated.Add(grant.Delegated, grant.Token);
+        delegatedToThisNode.Add(grant.Delegated, grant.Token);
         if (ownLock is not null)
         {
             var entry = GetOrAddEntry(grant.Delegated);
@@ -173,14 +173,14 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         }
 
         // If this node has too many delegated names, return one that no lock uses.
-        if (delegated.NextSurplusName is { } surplus && !_names.ContainsKey(surplus))
+        if (delegatedToThisNode.NextSurplusName is { } surplus && !_names.ContainsKey(surplus))
             ReturnDelegatedName(surplus, effects);
     }
 
     /// <summary>Returns a delegated name, with its locks and value, to its master.</summary>
     public void ReturnDelegatedName(string name, Effects effects)
     {
-        var token = delegated.Remove(name);
+        var token = delegatedToThisNode.Remove(name);
         _names.Remove(name, out var entry);
         var master = LockMasterSelector.MasterOf(name, view);
         Invariant.That(entry is null
@@ -203,7 +203,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     /// </summary>
     public void OnReturned(NodeId from, NameReturned returned, Effects effects)
     {
-        Invariant.That(IsOpen && _delegations.IsCurrent(from, returned));
+        Invariant.That(IsOpen && _delegatedToOthers.IsCurrent(from, returned));
         Invariant.That(returned.Locks.All(returnedLock => returnedLock.Token <= returned.Last));
         var entry = GetOrAddEntry(returned.Name);
         foreach (var returnedLock in returned.Locks)
@@ -222,7 +222,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         if (!returned.IsLast) return;
         entry.AcceptValue(returned.Value);
         AdvanceTokenCounter(token: returned.Last);
-        var deferredOrders = _delegations.Remove(returned.Name, effects);
+        var deferredOrders = _delegatedToOthers.Remove(returned.Name, effects);
         GrantWaiters(entry, effects);
         foreach (var (node, order) in deferredOrders) OnOrder(node, order, effects);
     }
@@ -234,7 +234,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         // The master's only other timer is the one that checks which names are still shared.
         if (timer is not WitnessesDue witnessTimer)
         {
-            _delegations.OnSharingTimer(effects);
+            _delegatedToOthers.OnSharingTimer(effects);
             return;
         }
 
@@ -274,7 +274,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
         {
             case LockRequestResult.Granted when CanDelegate(entry, claim):
                 _names.Remove(entry.Name);
-                _delegations.Add(entry.Name, claim.Id.Node, claim.Token);
+                _delegatedToOthers.Add(entry.Name, claim.Id.Node, claim.Token);
                 _notifier.ReportGranted(entry, claim, effects, isDelegated: true);
                 break;
             case LockRequestResult.Granted:
@@ -339,7 +339,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     /// be the name's only user, and the name must not be in a lockspace that lists the nodes that may be its masters.
     /// </summary>
     private bool CanDelegate(MasteredName entry, LockClaim claim) =>
-        claim.Id.Node != outbox.Self && entry.Queue.HasSingleClaim && _delegations.MayDelegate(entry.Name)
+        claim.Id.Node != outbox.Self && entry.Queue.HasSingleClaim && _delegatedToOthers.MayDelegate(entry.Name)
         && LockKey.GetMasters(entry.Name).IsEmpty;
 
     /// <summary>
@@ -360,7 +360,7 @@ internal sealed class LockMaster(View view, LockOutbox outbox, DelegatedNames de
     }
 
     /// <summary>Whether this node may grant locks of the name now.</summary>
-    private bool MayGrant(string name) => IsOpen || delegated.Contains(name);
+    private bool MayGrant(string name) => IsOpen || delegatedToThisNode.Contains(name);
 
     private MasteredName GetOrAddEntry(string name)
     {

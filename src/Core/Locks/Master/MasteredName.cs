@@ -17,7 +17,7 @@ internal sealed class MasteredName(string name)
 {
     // The value and writer that were reported from an earlier view; null if nothing was. A default Writer means that
     // there was no writer.
-    private BroughtValue? _inherited;
+    private BroughtValue? _inheritedReport;
 
     // Whether clients held the name before this view, even if they have released it since.
     private bool _hadHolders;
@@ -51,7 +51,7 @@ internal sealed class MasteredName(string name)
     public BroughtValue? GetValueForNextView(bool isOpen)
     {
         Invariant.That(isOpen || DeferredOrders is null);
-        if (!isOpen) return _inherited;
+        if (!isOpen) return _inheritedReport;
         if (Queue.IsEmpty) return null;
         var writer = Queue.Granted.FirstOrDefault(claim => claim.Mode?.IsSoleWriter() == true);
         return new BroughtValue(name, Value, writer?.Id ?? default);
@@ -66,8 +66,8 @@ internal sealed class MasteredName(string name)
         Value = LockValue.PickNewer(Value, inherited.Value);
         // If an earlier report named no writer, keep that. The previous master may still list a writer whose lock has
         // ended since, and the report of that end, which names no writer, is the more recent of the two.
-        var hasNoWriter = _inherited is { } earlier && earlier.Writer == default;
-        _inherited = new BroughtValue(name, Value, hasNoWriter ? default : inherited.Writer);
+        var hasNoWriter = _inheritedReport is { } earlier && earlier.Writer == default;
+        _inheritedReport = new BroughtValue(name, Value, hasNoWriter ? default : inherited.Writer);
     }
 
     /// <summary>
@@ -138,7 +138,7 @@ internal sealed class MasteredName(string name)
     /// </summary>
     private bool IsLastWriteKnown(Func<ProgramCall, bool> wasReleasedCleanly)
     {
-        if (_inherited is not { Writer: var writer }) return !_hadHolders;
+        if (_inheritedReport is not { Writer: var writer }) return !_hadHolders;
         var hadNoWriter = writer == default;
         return hadNoWriter || Queue.Find(writer) is not null || wasReleasedCleanly(writer);
     }

@@ -148,5 +148,5 @@ internal sealed record WaitCycle(ProgramCall Victim, IReadOnlyList<(ProgramCall 
 {
     public ulong VictimRequestNumber => Locks.First(each => each.Id == Victim).Turn;
 
-    public bool IsSameAs(WaitCycle blocker) => Locks.SequenceEqual(blocker.Locks);
+    public bool IsSameAs(WaitCycle other) => Locks.SequenceEqual(other.Locks);
 }

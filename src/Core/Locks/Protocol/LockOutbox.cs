@@ -39,7 +39,7 @@ internal sealed class LockOutbox(NodeId self)
     private ViewId _view;
 
     // The masters that have not yet given a receipt for the last release that was sent to them.
-    private NodeSet _unconfirmed;
+    private NodeSet _mastersWithUnconfirmedRelease;
 
     public NodeId Self => self;
 
@@ -91,7 +91,7 @@ internal sealed class LockOutbox(NodeId self)
     {
         _peers = null;
         _destinations = NodeSet.Empty;
-        _unconfirmed = NodeSet.Empty;
+        _mastersWithUnconfirmedRelease = NodeSet.Empty;
     }
 
     /// <summary>Packs the queued items into messages, and sends as many as the windows allow.</summary>
@@ -113,7 +113,7 @@ internal sealed class LockOutbox(NodeId self)
             {
                 // Orders were queued last, so this is the serial that the last message with orders will get.
                 peer.LastReleaseSerial = peer.SentSerial + (ulong)peer.Backlog.Count;
-                _unconfirmed += node;
+                _mastersWithUnconfirmedRelease += node;
             }
             peer.Clear();
             Transmit(node, effects);
@@ -132,13 +132,13 @@ internal sealed class LockOutbox(NodeId self)
     {
         Invariant.That(from != self && message.Serial > 0);
         var peer = GetPeer(from);
-        if (message.Serial != peer.AcceptedSerial + 1) return false;
-        peer.AcceptedSerial++;
+        if (message.Serial != peer.LastReceivedSerial + 1) return false;
+        peer.LastReceivedSerial++;
         return true;
     }
 
     public bool IsNextInSequence(NodeId from, PostedMessage message) =>
-        message.Serial == GetPeer(from).AcceptedSerial + 1;
+        message.Serial == GetPeer(from).LastReceivedSerial + 1;
 
     /// <summary>
     /// Reports an accepted message that turns out to contradict this node's state; the caller drops the rest of it.
@@ -147,7 +147,7 @@ internal sealed class LockOutbox(NodeId self)
     /// </summary>
     public void Dispute(NodeId from, PostedMessage message, Effects effects)
     {
-        GetPeer(from).AcceptedSerial = 0;
+        GetPeer(from).LastReceivedSerial = 0;
         effects.ReportInconsistent(from, message);
     }
 
@@ -160,7 +160,7 @@ internal sealed class LockOutbox(NodeId self)
         var peer = GetPeer(from);
         Invariant.That(receipt.Count > peer.AcknowledgedSerial && receipt.Count <= peer.ReceiptRequestedSerial);
         peer.AcknowledgedSerial = receipt.Count;
-        if (peer.AcknowledgedSerial >= peer.LastReleaseSerial) _unconfirmed -= from;
+        if (peer.AcknowledgedSerial >= peer.LastReleaseSerial) _mastersWithUnconfirmedRelease -= from;
         Transmit(from, effects);
     }
 
@@ -168,13 +168,13 @@ internal sealed class LockOutbox(NodeId self)
     public ReceiptMark[] RequestReceipts(Effects effects)
     {
         Invariant.That(IsFlushed);
-        foreach (var node in _unconfirmed)
+        foreach (var node in _mastersWithUnconfirmedRelease)
         {
-            GetPeer(node).AwaitedSerial = GetPeer(node).LastReleaseSerial;
+            GetPeer(node).ClientAwaitedSerial = GetPeer(node).LastReleaseSerial;
             Transmit(node, effects);
         }
 
-        return _unconfirmed.Select(node => new ReceiptMark(node, GetPeer(node).LastReleaseSerial));
+        return _mastersWithUnconfirmedRelease.Select(node => new ReceiptMark(node, GetPeer(node).LastReleaseSerial));
     }
 
     public bool HasReceipts(ReceiptMark[] marks) =>
@@ -194,7 +194,7 @@ internal sealed class LockOutbox(NodeId self)
 
         // A client that waits for a release needs a receipt before the next regular one. Only one such request is in
         // flight at a time, so that many releases do not double the messages on the link.
-        var isReceiptAwaited = peer.AwaitedSerial > peer.AcknowledgedSerial;
+        var isReceiptAwaited = peer.ClientAwaitedSerial > peer.AcknowledgedSerial;
         var isRequestInFlight = peer.ReceiptRequestedSerial != peer.AcknowledgedSerial;
         if (isReceiptAwaited && !isRequestInFlight) RequestReceipt(node, peer, effects);
         Invariant.That(peer.SentSerial - peer.AcknowledgedSerial <= WindowSize);
@@ -253,10 +253,10 @@ internal sealed class LockOutbox(NodeId self)
         public ulong LastReleaseSerial { get; set; }
 
         /// <summary>The serial of the last message for whose receipt a client waits.</summary>
-        public ulong AwaitedSerial { get; set; }
+        public ulong ClientAwaitedSerial { get; set; }
 
         /// <summary>The serial of the last message that has arrived from the node without a gap.</summary>
-        public ulong AcceptedSerial { get; set; }
+        public ulong LastReceivedSerial { get; set; }
 
         /// <summary>Clears the items of the current batch. The backlog and the serials are kept.</summary>
         public void Clear()

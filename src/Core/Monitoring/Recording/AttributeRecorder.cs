@@ -13,7 +13,7 @@ internal sealed class AttributeRecorder(ChangeHistory history)
     private (NodeSet Standby, NodeSet Maintenance) _modes;
 
     // Whether the attributes have been up to date at least once. Only later differences are recorded.
-    private bool _wasCurrent;
+    private bool _hasCaughtUp;
 
     /// <summary>
     /// Records standby and maintenance mode as attribute changes. They are attributes in Pacemaker, so its alert agents
@@ -44,12 +44,12 @@ internal sealed class AttributeRecorder(ChangeHistory history)
             if (isNodeAttribute && FailureMemory.FindResourceId(name) is null) UpdateAttribute(name, value);
         }
 
-        _wasCurrent |= changed.IsCurrent;
+        _hasCaughtUp |= changed.IsCurrent;
     }
 
     private void RecordModeChanges(string mode, NodeSet previous, NodeSet current)
     {
-        if (!_wasCurrent) return;
+        if (!_hasCaughtUp) return;
 
         // Each node that is in exactly one of the two sets has entered or left the mode.
         foreach (var node in ((previous - current) | (current - previous)) & history.Configuration.AllNodes)
@@ -67,7 +67,7 @@ internal sealed class AttributeRecorder(ChangeHistory history)
         if (_attributes.GetValueOrDefault(key).Value == value) return;
         if (value is null) _attributes.Remove(key);
         else _attributes[key] = new AttributeValue(name, value);
-        if (!_wasCurrent) return;
+        if (!_hasCaughtUp) return;
         var state = value is null ? "removed" : "set";
         history.Add(new(
             ChangeKind.AttributeChanged, name.Owner, name.Name, state,

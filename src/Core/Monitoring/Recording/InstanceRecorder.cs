@@ -55,10 +55,10 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
         // A probe is a monitor without an interval. It only finds out the state, so finding the resource running is no
         // failure, whatever was expected.
         var isProbe = call is { Action: AgentAction.Monitor, Interval.Ticks: 0 };
-        var isOk = AgentVerdict.Exited(reply, expectedExitCode) || (isProbe && AgentVerdict.IsRunning(reply));
-        var result = DescribeResult(call.Action, reply, isOk, isProbe);
+        var isExpectedResult = AgentVerdict.Exited(reply, expectedExitCode) || (isProbe && AgentVerdict.IsRunning(reply));
+        var result = DescribeResult(call.Action, reply, isExpectedResult, isProbe);
         history.Add(new(
-            ChangeKind.OperationEnded, history.SelfName, id, isOk ? "ok" : "failed",
+            ChangeKind.OperationEnded, history.SelfName, id, isExpectedResult ? "ok" : "failed",
             $"{id} on {history.SelfName}: {result}",
             Operation: new OperationResult(
                 call.Action, call.Interval, reply.Outcome, reply.ExitCode, expectedExitCode, clock.Now - startedAt,
@@ -72,14 +72,14 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
     {
         var (id, state, failures, reason) = changed;
         if (state == ResourceState.Unknown || state == GetState(id)) return;
-        var isDemoted = state == ResourceState.Started && GetState(id) == ResourceState.Demoting;
+        var hasFinishedDemoting = state == ResourceState.Started && GetState(id) == ResourceState.Demoting;
         if (state == ResourceState.Stopped) _states.Remove(id);
         else _states[id] = state;
         _lastMonitorResults.Remove(id);
         var stateName = state == ResourceState.StopFailed ? "stop-failed" : state.ToString().ToLowerInvariant();
         var text = state is ResourceState.Failed or ResourceState.StopFailed
             ? $"{id} has failed on {history.SelfName}: {reason}"
-            : $"{id} is {(isDemoted ? "demoted" : stateName)} on {history.SelfName}";
+            : $"{id} is {(hasFinishedDemoting ? "demoted" : stateName)} on {history.SelfName}";
         history.Add(new(ChangeKind.ResourceChanged, history.SelfName, id, stateName, text, Count: failures));
     }
 
@@ -90,13 +90,13 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
             _lastMonitorResults.Remove(id);
     }
 
-    private static string DescribeResult(AgentAction action, AgentReply reply, bool isOk, bool isProbe)
+    private static string DescribeResult(AgentAction action, AgentReply reply, bool isExpectedResult, bool isProbe)
     {
-        if (isOk && !isProbe) return $"{action.Word()} succeeded";
+        if (isExpectedResult && !isProbe) return $"{action.Word()} succeeded";
 
         // Either a probe has found the resource running, or a monitor has reported "running" (the exit code for
         // success) where another state was expected.
-        if (isOk || AgentVerdict.Exited(reply, AgentVerdict.Success)) return "monitor found it running";
+        if (isExpectedResult || AgentVerdict.Exited(reply, AgentVerdict.Success)) return "monitor found it running";
         return AgentVerdict.Describe(action, reply);
     }
 

@@ -9,7 +9,7 @@ namespace Ocf.Monitoring;
 
 /// <summary>Reads the <see cref="Inventory"/> from the components of a node, at one moment.</summary>
 internal sealed class InventoryReader(
-    ChangeRecorder recorder, Func<LatencySummary> syncLatency, Func<ComponentKind, bool> isBuiltIn)
+    ChangeRecorder recorder, Func<LatencySummary> getSyncLatency, Func<ComponentKind, bool> isBuiltIn)
 {
     /// <summary>
     /// Returns the answer in parts: the inventory, the preferences, and then the actions in chunks. The actions are
@@ -30,13 +30,13 @@ internal sealed class InventoryReader(
             recorder.History.Incarnation,
             recorder.StartedAt,
             [.. recorder.Views.Recent],
-            LimitRows(ReadGroups(stack)),
+            LimitRows(ReadProcessGroups(stack)),
             LimitRows(lockspaces),
             LimitRows(recorder.ListInDoubtTransactions()),
             LimitRows(components),
             LimitRows(recorder.Fencing.GetDeviceChecks(now)),
             LimitRows(recorder.History.Counts),
-            syncLatency(),
+            getSyncLatency(),
             cluster.Properties.FencingEnabled,
             cluster.Properties.MaintenanceMode,
             [.. ReadCloneTargets(cluster).Take(Inventory.MaxClones)]);
@@ -70,7 +70,7 @@ internal sealed class InventoryReader(
     /// <summary>
     /// Returns the process groups. At most <c>Inventory.MaxMembers</c> members are listed, over all groups together.
     /// </summary>
-    private static IEnumerable<GroupSummary> ReadGroups(Stack stack)
+    private static IEnumerable<GroupSummary> ReadProcessGroups(Stack stack)
     {
         if (stack.Components.OfType<GroupMessaging>().FirstOrDefault()?.Table is not { } table) yield break;
         var quorum = stack.Components.OfType<GroupQuorum>().FirstOrDefault();

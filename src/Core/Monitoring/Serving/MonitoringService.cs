@@ -19,8 +19,8 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
     // Both are null until Attach is called. Until then, clients get empty answers.
     private ChangeRecorder? _recorder;
-    private InventoryReader? _inventory;
-    private bool _isTimerSet;
+    private InventoryReader? _inventoryReader;
+    private bool _isHeartbeatTimerSet;
 
     // Whether a ChangesRecorded event is already queued, so that a burst of changes posts only one.
     private bool _isWakeUpPosted;
@@ -45,7 +45,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
     public void Attach(ChangeRecorder recorder, Func<LatencySummary> syncLatency, Action<Event> post)
     {
         _recorder = recorder;
-        _inventory = new InventoryReader(recorder, syncLatency, isBuiltIn);
+        _inventoryReader = new InventoryReader(recorder, syncLatency, isBuiltIn);
         recorder.History.Added += () =>
         {
             if (_watchers.Count == 0 || _isWakeUpPosted) return;
@@ -85,8 +85,8 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         }
 
         // Keep the heartbeat timer running for as long as any client watches.
-        if (_isTimerSet || _watchers.Count == 0) return;
-        _isTimerSet = true;
+        if (_isHeartbeatTimerSet || _watchers.Count == 0) return;
+        _isHeartbeatTimerSet = true;
         effects.After(WatchChanges.HeartbeatInterval, new WatchHeartbeatDue());
     }
 
@@ -94,7 +94,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
     private void OnGetInventory(GetInventory request, Instant now, Effects effects)
     {
-        var parts = _inventory?.Read(request.Host.Stack, now, request.Known)
+        var parts = _inventoryReader?.Read(request.Host.Stack, now, request.Known)
             ?? [new InventoryPart(Inventory: null, Actions: [], Preferences: [])];
         foreach (var (i, part) in parts.Index()) effects.Answer(request.Call, part, isLast: i == parts.Count - 1);
     }
@@ -107,7 +107,7 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
 
     private void OnHeartbeatDue(Instant now, Effects effects)
     {
-        _isTimerSet = false;
+        _isHeartbeatTimerSet = false;
         _recorder?.RecordOverdueConditions(now);
         foreach (var watcher in _watchers) SendNewChanges(watcher, endsCall: false, effects);
     }
@@ -126,8 +126,8 @@ internal sealed class MonitoringService(Func<ComponentKind, bool> isBuiltIn) : I
         // Resume after the last change that the client has. If its position belongs to another incarnation of this
         // node, start from the beginning of the history.
         var isSameIncarnation = request.Incarnation == history.Incarnation;
-        var after = isSameIncarnation ? Math.Clamp(request.After, 0, history.LastSequence) : 0;
-        var watcher = new Watcher(request) { LastSentSequence = after };
+        var resumeAfter = isSameIncarnation ? Math.Clamp(request.After, 0, history.LastSequence) : 0;
+        var watcher = new Watcher(request) { LastSentSequence = resumeAfter };
 
         // A client beyond the limit gets the history once, and then its call ends.
         var isFull = _watchers.Count == MaxWatchers;

@@ -37,16 +37,16 @@ public sealed partial record ViewElectorates(
     {
         var majorityOnly = Electorate.CreateMajorityOnly(configuration);
         var history = ElectorateHistory.Initial;
-        var newestKnownView = 0UL;
+        var newestCaughtUpView = 0UL;
         var caughtUpMembers = NodeSet.Empty;
-        var informed = NodeSet.Empty;
+        var membersWithRules = NodeSet.Empty;
         foreach (var node in members)
         {
             if (getReport(node) is not { } report) continue;
             history = history.Merge(report.History);
-            newestKnownView = Math.Max(newestKnownView, report.Known);
+            newestCaughtUpView = Math.Max(newestCaughtUpView, report.Known);
             if (report.Known > 0) caughtUpMembers += node;
-            if (!report.History.HasMajorityOnlyElectorate) informed += node;
+            if (!report.History.HasMajorityOnlyElectorate) membersWithRules += node;
         }
 
         // A majority-only electorate is a placeholder, so replace it with the votes of this view's configuration.
@@ -55,7 +55,7 @@ public sealed partial record ViewElectorates(
 
         // Informed lists the nodes that are known to have stored quorum rules beyond the majority. It stays empty while
         // a majority-only electorate may still be in force.
-        var allInformed = history.HasMajorityOnlyElectorate ? NodeSet.Empty : history.Informed | informed;
+        var allInformed = history.HasMajorityOnlyElectorate ? NodeSet.Empty : history.Informed | membersWithRules;
         history = new ElectorateHistory([.. attempts], allInformed);
 
         // The view has a target only if all members want the same electorate.
@@ -64,7 +64,7 @@ public sealed partial record ViewElectorates(
             ? wantedByMember[0].AsSuccessorOf(history.Newest, members)
             : null;
         return new ViewElectorates(
-            history, target, configuration.MemberNodes, newestKnownView, caughtUpMembers, inherits);
+            history, target, configuration.MemberNodes, newestCaughtUpView, caughtUpMembers, inherits);
     }
 
     /// <summary>

@@ -52,17 +52,17 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private ViewId _lastConfirmedView;
 
     // Whether the current configuration needs leases.
-    private bool _isNeeded = IsNeededIn(configuration);
+    private bool _doesConfigurationNeedLeases = IsNeededIn(configuration);
 
     // Whether this node requests leases. After a configuration change makes leases unnecessary, this stays true until a
     // write quorum has applied the change too. Only then do the others wait for fencing, instead of for a lease to end.
-    private bool _isInUse;
+    private bool _isRequestingLeases;
 
     // The members whose grants say that they wait for fencing before they reassign anything.
     private NodeSet _waitingForFencing;
 
     // Whether a LeaseRenewalDue timer is running.
-    private bool _isTimerSet;
+    private bool _isRenewalTimerSet;
 
     public static ComponentKind Kind { get; } = new("client-lease", "majority", Family: 37)
     {
@@ -77,7 +77,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     };
 
     /// <summary>All nodes that are configured as members, whether or not they are in the view.</summary>
-    private NodeSet Members => _authority.Votes.MemberNodes;
+    private NodeSet ConfiguredMembers => _authority.VotesConfiguration.MemberNodes;
 
     private TimeSpan LeaseLength => new(configuration.Timing.Token.Ticks * LeaseLengthInTokens);
 
@@ -99,7 +99,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             case ClientLeaseWanted request when request.View.CompareTo(_quorumDecision?.View.Id ?? ViewId.None) >= 0:
                 OnClientLeaseWanted(now, input.From, request, effects);
                 break;
-            case ClientLeaseGranted granted when granted.View == _quorumDecision?.View.Id && _isInUse:
+            case ClientLeaseGranted granted when granted.View == _quorumDecision?.View.Id && _isRequestingLeases:
                 OnLeaseGranted(now, input.From, granted, effects);
                 break;
             case LeaseRenewalDue due:
@@ -124,7 +124,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             case Reconfigured changed:
                 OnReconfigured(now, changed.Next, effects);
                 break;
-            case Started when _isNeeded:
+            case Started when _doesConfigurationNeedLeases:
                 StartUsingLeases(now, effects);
                 break;
             case NodesKnownOff:
@@ -157,26 +157,26 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     private void OnRenewalDue(Instant now, LeaseRenewalDue due, Effects effects)
     {
-        _isTimerSet = _isInUse;
-        if (_isInUse) effects.After(new TimeSpan(LeaseLength.Ticks / RequestsPerLease), due);
+        _isRenewalTimerSet = _isRequestingLeases;
+        if (_isRequestingLeases) effects.After(new TimeSpan(LeaseLength.Ticks / RequestsPerLease), due);
         RequestRenewal(now, effects);
     }
 
     private void OnReconfigured(Instant now, ClusterConfiguration next, Effects effects)
     {
         configuration = next;
-        var wasNeeded = _isNeeded;
-        _isNeeded = IsNeededIn(next);
+        var wasNeeded = _doesConfigurationNeedLeases;
+        _doesConfigurationNeedLeases = IsNeededIn(next);
         _waitingForFencing = NodeSet.Empty;
-        if (_isNeeded && !wasNeeded) StartUsingLeases(now, effects);
+        if (_doesConfigurationNeedLeases && !wasNeeded) StartUsingLeases(now, effects);
     }
 
     private void StartUsingLeases(Instant now, Effects effects)
     {
         // Assume that all nodes hold leases: the previous incarnation may have granted some just before it ended, and
         // after a configuration change each node starts with one.
-        foreach (var node in Members) RecordPromise(now, node, LeaseLength);
-        if (_isInUse) return;
+        foreach (var node in ConfiguredMembers) RecordPromise(now, node, LeaseLength);
+        if (_isRequestingLeases) return;
 
         // With quorum, the first lease is taken without asking, so that the clients keep what they hold. Without
         // quorum, announce that this node has no lease.
@@ -189,9 +189,9 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         {
             effects.Raise(new ClientLeaseEnded());
         }
-        if (!_isTimerSet) effects.After(TimeSpan.Zero, new LeaseRenewalDue());
-        _isInUse = true;
-        _isTimerSet = true;
+        if (!_isRenewalTimerSet) effects.After(TimeSpan.Zero, new LeaseRenewalDue());
+        _isRequestingLeases = true;
+        _isRenewalTimerSet = true;
     }
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
@@ -228,7 +228,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// </summary>
     private void PromiseUnknownLeases(Instant now, View view, View? previousView)
     {
-        foreach (var node in Members - view.Nodes)
+        foreach (var node in ConfiguredMembers - view.Nodes)
         {
             // After is the view that this one directly follows.
             var isAccountedFor = previousView is not null && view.After == previousView.Id.Packed
@@ -243,26 +243,26 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// </summary>
     private void RequestRenewal(Instant now, Effects effects)
     {
-        if (!_isInUse || _quorumDecision is not { Quorate: true, View: var view }) return;
+        if (!_isRequestingLeases || _quorumDecision is not { Quorate: true, View: var view }) return;
 
         // Both halves of a split two-node cluster have quorum ("contested"). Renew nothing until one has fenced the
         // other, unless fencing is off: then nothing would ever decide between them.
         if (_authority.IsContested && configuration.Properties.FencingEnabled) return;
-        if (IsBelowLeaseLevel(view) && !IsBackedByContacts(view)) return;
-        if (!_isNeeded && IsWriteQuorum(_waitingForFencing + self, view))
+        if (IsBelowLeaseLevel(view) && !IsViewConfirmedByHeartbeats(view)) return;
+        if (!_doesConfigurationNeedLeases && IsWriteQuorum(_waitingForFencing + self, view))
         {
-            _isInUse = false;
+            _isRequestingLeases = false;
             _lease = null;
             effects.Raise(new ClientLeaseWaived());
             return;
         }
 
         var expired = NodeSet.Empty;
-        foreach (var node in Members - view.Nodes)
+        foreach (var node in ConfiguredMembers - view.Nodes)
         {
             // Nothing is reported once this node waits for fencing instead, or while its promise to that node lasts.
             var isPromiseRunning = now < _peers[node.Index].PromisedUntil;
-            if (!_isNeeded || isPromiseRunning) continue;
+            if (!_doesConfigurationNeedLeases || isPromiseRunning) continue;
             expired += node;
             _peers[node.Index].ExpiredIn = view.Id;
         }
@@ -271,7 +271,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         _peers[self.Index].LastRequest = request;
         if (!IsBelowLeaseLevel(view)) effects.Send(view.Nodes - self, request);
         RecordGrant(now, self, now + LeaseLength, effects);
-        ReportExpired(view, effects);
+        AnnounceExpiredLeases(view, effects);
     }
 
     /// <summary>
@@ -280,19 +280,19 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     /// outdated one. A member therefore counts only if it is in contact and its heartbeats name no later view
     /// (scenario an-excluded-node-in-contact-loses-its-locks-during-an-upgrade).
     /// </summary>
-    private bool IsBackedByContacts(View view)
+    private bool IsViewConfirmedByHeartbeats(View view)
     {
-        var backers = view.Nodes & ((_contacts?.Reachable ?? NodeSet.Empty) + self);
+        var confirmingMembers = view.Nodes & ((_contacts?.Reachable ?? NodeSet.Empty) + self);
         if (_contacts is { Connectivity.Said: var heartbeats })
         {
-            foreach (var node in backers - self)
+            foreach (var node in confirmingMembers - self)
             {
                 var announcedView = ViewId.FromPacked(heartbeats[node.Index].Beacon);
-                if (announcedView.CompareTo(view.Id) > 0) backers -= node;
+                if (announcedView.CompareTo(view.Id) > 0) confirmingMembers -= node;
             }
         }
 
-        return backers == view.Nodes || _authority.IsMajority(backers);
+        return confirmingMembers == view.Nodes || _authority.IsMajority(confirmingMembers);
     }
 
     /// <summary>Grants a member's last request for a lease, if it was made in the current view.</summary>
@@ -304,8 +304,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         if (!_quorumDecision.View.Contains(to)) return;
         RecordPromise(now, to, request.Length);
         effects.Send(to, new ClientLeaseGranted(
-            request.View, request.Until, _peers[to.Index].ExpiredIn, WaitsForFencing: !_isNeeded));
-        ReportExpired(_quorumDecision.View, effects);
+            request.View, request.Until, _peers[to.Index].ExpiredIn, WaitsForFencing: !_doesConfigurationNeedLeases));
+        AnnounceExpiredLeases(_quorumDecision.View, effects);
     }
 
     /// <summary>
@@ -347,17 +347,17 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void Renew(Instant now, ViewId view, Instant until, Effects effects)
     {
         // A sole member's lease never expires, because no other node can take its locks however long it is frozen.
-        if (Members.Count == 1) until = new Instant(long.MaxValue);
+        if (ConfiguredMembers.Count == 1) until = new Instant(long.MaxValue);
         else effects.After(until - now, new LeaseEndDue());
         _lease = new ClientLeaseRenewed(view, until);
         effects.Raise(_lease);
     }
 
     /// <summary>Announces the absent nodes whose leases a write quorum has newly reported as expired.</summary>
-    private void ReportExpired(View view, Effects effects)
+    private void AnnounceExpiredLeases(View view, Effects effects)
     {
         var previouslyExpired = _expiredNodes;
-        foreach (var lost in Members - view.Nodes - previouslyExpired)
+        foreach (var lost in ConfiguredMembers - view.Nodes - previouslyExpired)
         {
             var reporters = view.Nodes.Where(node =>
                 _peers[node.Index].LastRequest is { } lastRequest && lastRequest.View == view.Id
@@ -378,7 +378,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private bool IsWriteQuorum(NodeSet nodes, View view)
     {
         // A view with an electorate brings its own rule.
-        if (_authority.Quorum is { } quorum) return quorum.IsWriteQuorum(nodes);
+        if (_authority.QuorumRules is { } quorum) return quorum.IsWriteQuorum(nodes);
 
         // Below the protocol level of leases, no grants are exchanged, so this node's own grant or report suffices.
         if (IsBelowLeaseLevel(view)) return nodes.Contains(self);

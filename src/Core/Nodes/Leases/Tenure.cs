@@ -15,7 +15,7 @@ namespace Ocf.Nodes;
 internal sealed class Tenure(ComponentContext context)
 {
     // Knows which nodes outside the view are fenced, have left, or have no daemon any more.
-    private readonly AbsentNodeTracker _standings = new();
+    private readonly AbsentNodeTracker _absentNodes = new();
 
     // Whether this node's clients depend on a lease. ClientLeaseRenewed and ClientLeaseEnded set this flag, and
     // ClientLeaseWaived clears it. A node that starts with leases sets it before its first view.
@@ -29,14 +29,14 @@ internal sealed class Tenure(ComponentContext context)
     private NodeSet _expiredNodes;
 
     /// <summary>The event types that a component using this class must subscribe to.</summary>
-    public static IReadOnlyList<Type> Events { get; } =
+    public static IReadOnlyList<Type> SubscribedEvents { get; } =
     [
         typeof(QuorumDecided), typeof(NodesKnownOff), typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded),
         typeof(PeerLeasesExpired), typeof(ClientLeaseWaived),
     ];
 
     /// <summary>Whether the clients of this node may hold anything.</summary>
-    public bool IsValid => !_needsLease || _lease is not null;
+    public bool MayClientsHold => !_needsLease || _lease is not null;
 
     /// <summary>
     /// Whether it is confirmed that the members of the current view have reassigned nothing that this node's clients
@@ -45,7 +45,7 @@ internal sealed class Tenure(ComponentContext context)
     public bool IsConfirmed => !_needsLease || _lease?.View == _view;
 
     /// <summary>The nodes outside the view that a device or an operator has confirmed as fenced.</summary>
-    public NodeSet Fenced => _standings.Current.Fenced & context.Configuration.MemberNodes;
+    public NodeSet Fenced => _absentNodes.Current.Fenced & context.Configuration.MemberNodes;
 
     /// <summary>
     /// Returns whether the clients of a node outside the view have ended, or have been notified that they lost what
@@ -55,7 +55,7 @@ internal sealed class Tenure(ComponentContext context)
     {
         // A node that leaves by itself first revokes what its clients hold. A node is removed from the configuration
         // only when it is off.
-        var leftCleanly = _standings.Current.WithoutDaemon - _standings.Current.Fenced;
+        var leftCleanly = _absentNodes.Current.WithoutDaemon - _absentNodes.Current.Fenced;
         if (leftCleanly.Contains(node) || !context.Configuration.MemberNodes.Contains(node)) return true;
 
         // Any other node was lost. Each safeguard that the configuration uses must have taken effect.
@@ -73,17 +73,17 @@ internal sealed class Tenure(ComponentContext context)
         if (hasExpired) _lease = null;
         switch (input.Event)
         {
-            case ClientLeaseEnded when IsValid:
+            case ClientLeaseEnded when MayClientsHold:
                 _lease = null;
                 _needsLease = true;
                 return ClientLeaseChange.Ended;
             case QuorumDecided { View: var view } when view.Id != _view:
                 _view = view.Id;
                 _expiredNodes = NodeSet.Empty;
-                _standings.OnView(view);
+                _absentNodes.OnView(view);
                 break;
             case NodesKnownOff off:
-                _standings.OnReport(off);
+                _absentNodes.OnReport(off);
                 break;
             case PeerLeasesExpired expired when expired.View == _view:
                 _expiredNodes = expired.Nodes;

@@ -20,7 +20,7 @@ internal sealed class FailureDetector(
     private PeerState[] _peers = new PeerState[others.IndexLimit];
 
     /// <summary>The heartbeat interval and the token timeout that are in force.</summary>
-    public HeartbeatTiming Pace { get; } = new(timing);
+    public HeartbeatTiming Timing { get; } = new(timing);
 
     /// <summary>
     /// The peers that count as heard, that is, as alive. <see cref="HeartbeatLiveness"/> adds and removes them.
@@ -53,7 +53,7 @@ internal sealed class FailureDetector(
     public bool HasCarrier { get; set; } = true;
 
     /// <summary>Whether fast detection is on, so that a hint that a peer is gone shortens its timeout.</summary>
-    public bool IsFast { get; set; } = timing.UsesFastDetection;
+    public bool UsesFastDetection { get; set; } = timing.UsesFastDetection;
 
     /// <summary>
     /// Tracks whether this node's own timers fire late, which shows that its processor is overloaded.
@@ -61,7 +61,7 @@ internal sealed class FailureDetector(
     public ProcessorMonitor Processor { get; } = new(timing);
 
     /// <summary>The shortest timeout that any peer can have: 1.25 heartbeat intervals.</summary>
-    private TimeSpan MinimumTimeout => new(Pace.Heartbeat.Ticks + Pace.Heartbeat.Ticks / 4);
+    private TimeSpan MinimumTimeout => new(Timing.Heartbeat.Ticks + Timing.Heartbeat.Ticks / 4);
 
     public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
 
@@ -85,7 +85,7 @@ internal sealed class FailureDetector(
     /// </summary>
     public TimeSpan GetTimeout(NodeId peer)
     {
-        var hasFastFailureHint = IsFast && (this[peer].IsPortClosed || this[peer].IsCutOffByCarrierLoss);
+        var hasFastFailureHint = UsesFastDetection && (this[peer].IsPortClosed || this[peer].IsCutOffByCarrierLoss);
         return hasFastFailureHint ? MinimumTimeout : GetBaseTimeout(peer);
     }
 
@@ -94,16 +94,16 @@ internal sealed class FailureDetector(
     {
         ref var peer = ref this[from];
         Invariant.That(peer.Incarnation == heartbeat.Incarnation);
-        var wasHeard = peer.WasEverHeard;
+        var wasHeardBefore = peer.WasEverHeard;
         var previousHeardAt = peer.LastHeard;
-        Invariant.That(wasHeard || peer.Detector is null); // Each incarnation of a peer gets a new detector.
-        var isFresh = peer.Receive(now, heartbeat.Round, Pace.Token, forgivesOutage: !IsFast);
+        Invariant.That(wasHeardBefore || peer.Detector is null); // Each incarnation of a peer gets a new detector.
+        var isFresh = peer.Receive(now, heartbeat.Round, Timing.Token, forgivesOutage: !UsesFastDetection);
         if (!isFresh) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
 
         // The first heartbeat creates the link detector, and each later one gives it the time since the previous one.
         // After DiscountStall, the previous time can lie in the future.
-        if (wasHeard) peer.Detector?.Hear(previousHeardAt < now ? now - previousHeardAt : TimeSpan.Zero);
+        if (wasHeardBefore) peer.Detector?.Hear(previousHeardAt < now ? now - previousHeardAt : TimeSpan.Zero);
         else peer.Detector = createLinkDetector?.Invoke(from);
         return true;
     }
@@ -116,7 +116,7 @@ internal sealed class FailureDetector(
         // The link detector may have made the peer's timeout shorter than a token. Keep-alives may extend the deadline
         // by that difference, so that a peer which still sends them gets the full token. Even if the difference is
         // small, they may extend the deadline by the minimum timeout.
-        var shortening = Pace.Token - GetBaseTimeout(from);
+        var shortening = Timing.Token - GetBaseTimeout(from);
         var maxExtension = shortening > MinimumTimeout ? shortening : MinimumTimeout;
         this[from].RecordKeepAlive(now, maxExtension);
     }
@@ -132,8 +132,8 @@ internal sealed class FailureDetector(
         foreach (var peer in Hears)
         {
             // A heartbeat counts as missed once it is an eighth of an interval overdue.
-            var hasMissedHeartbeat = now - this[peer].LastHeard > Pace.Heartbeat + Pace.Heartbeat / 8;
-            if (hasMissedHeartbeat && GetBaseTimeout(peer) < Pace.Token) peers += peer;
+            var hasMissedHeartbeat = now - this[peer].LastHeard > Timing.Heartbeat + Timing.Heartbeat / 8;
+            if (hasMissedHeartbeat && GetBaseTimeout(peer) < Timing.Token) peers += peer;
         }
 
         return peers;
@@ -152,7 +152,7 @@ internal sealed class FailureDetector(
     /// <summary>Updates which links count as lossy. Called once for each heartbeat of this node.</summary>
     public void UpdateLossyLinks(Instant now)
     {
-        if (Pace.IsInTransition)
+        if (Timing.IsInTransition)
         {
             ResetWhileIntervalChanges(now);
             return;
@@ -160,7 +160,7 @@ internal sealed class FailureDetector(
 
         // Without a verdict (null), a link keeps its previous state.
         foreach (var peer in others)
-            if (this[peer].UpdateLossVerdict(now, Pace.Token) is { } isBad)
+            if (this[peer].UpdateLossVerdict(now, Timing.Token) is { } isBad)
                 Lossy = isBad ? Lossy + peer : Lossy - peer;
         Invariant.That(others.Contains(Lossy));
     }
@@ -173,7 +173,7 @@ internal sealed class FailureDetector(
     {
         Invariant.That(others.Contains(Hears) && !Hears.Overlaps(Returning));
         foreach (var peer in Returning)
-            if (now - this[peer].LastHeard > Pace.Token)
+            if (now - this[peer].LastHeard > Timing.Token)
                 Returning -= peer;
         var silent = NodeSet.Empty;
         var late = NodeSet.Empty;
@@ -194,7 +194,7 @@ internal sealed class FailureDetector(
     public void ScheduleSilenceCheck(Instant now, Effects effects)
     {
         Invariant.That(others.Contains(Hears));
-        var earliestDeadline = now + Pace.Heartbeat;
+        var earliestDeadline = now + Timing.Heartbeat;
         foreach (var peer in Hears)
         {
             var deadline = this[peer].SilentSince + GetBaseTimeout(peer);
@@ -203,7 +203,7 @@ internal sealed class FailureDetector(
 
         // Add one tick, because a silence must exceed the timeout to count.
         var wait = earliestDeadline - now + new TimeSpan(1);
-        if (wait <= Pace.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
+        if (wait <= Timing.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
     }
 
     public PeerCondition GetCondition(NodeId peer) => this[peer] switch
@@ -219,8 +219,8 @@ internal sealed class FailureDetector(
     /// </summary>
     public int GetSuspicionPercent(NodeId peer, TimeSpan silence)
     {
-        var overdue = silence - Pace.Heartbeat;
-        var maxOverdue = GetTimeout(peer) - Pace.Heartbeat;
+        var overdue = silence - Timing.Heartbeat;
+        var maxOverdue = GetTimeout(peer) - Timing.Heartbeat;
         return (int)Math.Clamp(100 * overdue.Ticks / maxOverdue.Ticks, 0, 100);
     }
 
@@ -230,16 +230,16 @@ internal sealed class FailureDetector(
     /// </summary>
     private void ResetWhileIntervalChanges(Instant now)
     {
-        Invariant.That(Pace.IsInTransition);
-        Pace.AdvanceTransition(now);
-        Processor.HeartbeatInterval = Pace.Heartbeat;
+        Invariant.That(Timing.IsInTransition);
+        Timing.AdvanceTransition(now);
+        Processor.HeartbeatInterval = Timing.Heartbeat;
         Lossy = NodeSet.Empty;
         foreach (var peer in others)
         {
             this[peer].ForgetLosses();
 
             // AdvanceTransition may just have ended the transition. Only then do the links get new detectors.
-            var needsNewDetector = !Pace.IsInTransition && this[peer].WasEverHeard;
+            var needsNewDetector = !Timing.IsInTransition && this[peer].WasEverHeard;
             this[peer].Detector = needsNewDetector ? createLinkDetector?.Invoke(peer) : null;
         }
     }
@@ -250,9 +250,9 @@ internal sealed class FailureDetector(
     /// </summary>
     private TimeSpan GetBaseTimeout(NodeId peer)
     {
-        if (this[peer].Detector is not { } detector) return Pace.Token;
+        if (this[peer].Detector is not { } detector) return Timing.Token;
         var isEitherEndUnderLoad = this[peer].HasSlowProcessor || Processor.WasRecentlyLate;
-        if (isEitherEndUnderLoad) return Pace.Token;
-        return new TimeSpan(Math.Clamp(detector.Limit.Ticks, MinimumTimeout.Ticks, Pace.Token.Ticks));
+        if (isEitherEndUnderLoad) return Timing.Token;
+        return new TimeSpan(Math.Clamp(detector.Limit.Ticks, MinimumTimeout.Ticks, Timing.Token.Ticks));
     }
 }

@@ -31,10 +31,10 @@ public sealed class HeartbeatLiveness(
     Func<NodeId, ILinkDetector?>? detectors = null, IReadOnlyList<string>? networks = null)
     : IComponent, IDescribed, IFindingSource
 {
-    private readonly FailureDetector _peers = new(members - self, timing, detectors);
-    private readonly SlowDiskDetector _disk = new(timing);
+    private readonly FailureDetector _failureDetector = new(members - self, timing, detectors);
+    private readonly SlowDiskDetector _slowDiskDetector = new(timing);
     private readonly RoundTripTracker _roundTrips = new(self, members);
-    private readonly PacketSizeProber _sizeProbes = new(self);
+    private readonly PacketSizeProber _sizeProber = new(self);
     private readonly DepartureAnnouncer _departure = new(timing);
     private readonly PeerCompatibility _compatibility = new(configuration, timing);
     private readonly HistoryFilter _historyFilter = new();
@@ -47,14 +47,14 @@ public sealed class HeartbeatLiveness(
     private ulong _incarnation;
 
     // What membership wants the heartbeats to announce, such as the id and the protocol level of the current view.
-    private BeaconSet _beacon = new(0, Level: 0, NodeSet.Empty, IsMajority: false);
+    private BeaconSet _announcement = new(0, Level: 0, NodeSet.Empty, IsMajority: false);
 
     // The value of _beacon from which the current heartbeat was built. Null forces a new heartbeat to be built.
-    private BeaconSet? _sentBeacon;
+    private BeaconSet? _sentAnnouncement;
 
     // The peers with which no new contact is made, because this node is on probation: it was fenced for bad links or a
     // slow processor, and stays out until it has been healthy for a while. Null until a probation is first reported.
-    private PeersIgnored? _ignored;
+    private PeersIgnored? _probation;
     private Instant _nextHeartbeatAt;
     private ulong _heartbeatCount;
 
@@ -68,7 +68,7 @@ public sealed class HeartbeatLiveness(
     internal ulong Watchdog { get; init; }
 
     /// <summary>The peers that this node hears at present.</summary>
-    public NodeSet Hears => _peers.Hears;
+    public NodeSet Hears => _failureDetector.Hears;
 
     /// <summary>
     /// The peers whose heartbeats are often lost or late or whose links lose large packets, plus this node if its disk
@@ -79,14 +79,14 @@ public sealed class HeartbeatLiveness(
     public IEnumerable<string> Warnings => this.GetFindingTexts();
 
     IEnumerable<Finding> IFindingSource.Findings =>
-        Reports.Findings.Concat(_historyFilter.FindingsAbout(_others, nameOf))
+        Reporter.Findings.Concat(_historyFilter.FindingsAbout(_others, nameOf))
             .Concat(_incarnationFilter.FindingsAbout(_others, nameOf));
 
-    public IEnumerable<StatusValue> Status => Reports.GetStatusValues();
+    public IEnumerable<StatusValue> Status => Reporter.GetStatusValues();
 
     /// <summary>Describes the peers for the log and the status. It is created on first use.</summary>
-    private PeerReporter Reports =>
-        field ??= new(self, _others, _peers, _roundTrips, _disk, _sizeProbes, _lastHeartbeats, nameOf, networks ?? []);
+    private PeerReporter Reporter =>
+        field ??= new(self, _others, _failureDetector, _roundTrips, _slowDiskDetector, _sizeProber, _lastHeartbeats, nameOf, networks ?? []);
 
     public void Step(in Input input, Effects effects)
     {
@@ -105,18 +105,18 @@ public sealed class HeartbeatLiveness(
                 KeepAliveSender.Send(due, Hears, _lastHeartbeats, _incarnation, effects);
                 break;
             case NetworkBeat beat:
-                Reports.Receive(input.Now, input.From, beat);
+                Reporter.Receive(input.Now, input.From, beat);
                 break;
-            case DeliveryStalled or ProbesAsked or SizeProbe when _beacon.Level >= FeatureLevel.SizeProbes:
-                if (input.Event is not Message || _others.Contains(input.From)) _sizeProbes.Step(input, effects);
+            case DeliveryStalled or ProbesAsked or SizeProbe when _announcement.Level >= FeatureLevel.SizeProbes:
+                if (input.Event is not Message || _others.Contains(input.From)) _sizeProber.Step(input, effects);
                 break;
-            case SilenceDue due when input.Now - due.At <= _peers.Processor.Tolerance:
+            case SilenceDue due when input.Now - due.At <= _failureDetector.Processor.Tolerance:
                 // If this timer is itself late, the check waits for the next heartbeat, after pending messages are
                 // read.
                 DropSilentPeers(input.Now, effects);
                 break;
             case PortClosed closed when _departure.HasBegun:
-                if (_peers.IsFast) _departure.StopWaitingFor(closed.Node, input.Now, effects);
+                if (_failureDetector.UsesFastDetection) _departure.StopWaitingFor(closed.Node, input.Now, effects);
                 break;
             case PortClosed closed when Hears.Contains(closed.Node):
                 OnPeerPortClosed(input.Now, closed, effects);
@@ -125,7 +125,7 @@ public sealed class HeartbeatLiveness(
                 OnCarrierChanged(input.Now, carrier, effects);
                 break;
             case DiskAnswered:
-                _disk.OnWriteCompleted(input.Now);
+                _slowDiskDetector.OnWriteCompleted(input.Now);
                 break;
             case Goodbye or DetachGoodbye:
                 OnGoodbye(input.Now, input.From, input.Event, effects);
@@ -137,10 +137,10 @@ public sealed class HeartbeatLiveness(
                 OnIdentityEvent(input, effects);
                 break;
             case GetLiveness request:
-                effects.Answer(request.Call, Reports.AssessAllPeers(input.Now));
+                effects.Answer(request.Call, Reporter.AssessAllPeers(input.Now));
                 break;
             case PeersIgnored ignored:
-                _ignored = ignored;
+                _probation = ignored;
                 break;
             case PeersFenced fenced:
                 _departure.Fenced = fenced.Nodes;
@@ -168,20 +168,20 @@ public sealed class HeartbeatLiveness(
 
     private void OnKeepAlive(Instant now, NodeId from, KeepAlive keepAlive, Effects effects)
     {
-        _peers.Receive(now, from, keepAlive);
+        _failureDetector.Receive(now, from, keepAlive);
         if (keepAlive.WantsAnswer && Hears.Contains(from) && !_departure.HasBegun)
             effects.Send(from, new KeepAlive(_incarnation));
     }
 
     private void OnPeerPortClosed(Instant now, PortClosed closed, Effects effects)
     {
-        _peers[closed.Node].IsPortClosed = true;
+        _failureDetector[closed.Node].IsPortClosed = true;
         OnFailureHint(now, closed.Node, effects);
     }
 
     private void OnBeaconSet(Instant now, BeaconSet beacon, Effects effects)
     {
-        _beacon = beacon;
+        _announcement = beacon;
         SendHeartbeat(now, effects);
     }
 
@@ -193,16 +193,16 @@ public sealed class HeartbeatLiveness(
 
     public void Describe(StateText state)
     {
-        Reports.Describe(state);
+        Reporter.Describe(state);
         state.Add("departed", _departure.HasBegun);
     }
 
     private void OnCarrierChanged(Instant now, CarrierChanged carrier, Effects effects)
     {
-        _peers.HasCarrier = carrier.IsUp;
-        Reports.HasUpdates = true;
+        _failureDetector.HasCarrier = carrier.IsUp;
+        Reporter.HasUpdates = true;
         _impairment.Update(new Connectivity(self, [.. _lastHeartbeats]), carrier.IsUp, effects);
-        foreach (var peer in _others) _peers[peer].IsCutOffByCarrierLoss = !carrier.IsUp && !MayActAlone;
+        foreach (var peer in _others) _failureDetector[peer].IsCutOffByCarrierLoss = !carrier.IsUp && !MayActAlone;
         foreach (var peer in Hears) OnFailureHint(now, peer, effects);
     }
 
@@ -240,16 +240,16 @@ public sealed class HeartbeatLiveness(
         var previousOthers = _others;
         _others = next.AllNodes - self;
         _lastHeartbeats = Heartbeat.RestrictTo(_lastHeartbeats, next.AllNodes);
-        _peers.ApplyPeers(_others);
+        _failureDetector.ApplyPeers(_others);
         _roundTrips.ApplyNodes(next.AllNodes);
-        Reports.Reconfigure(_others, _lastHeartbeats, next.Networks);
+        Reporter.Reconfigure(_others, _lastHeartbeats, next.Networks);
         var changeDeadline = _compatibility.ApplyConfiguration(now, next);
-        _peers.Pace.ApplyTiming(now, next.Timing, changeDeadline);
-        _peers.IsFast = next.Timing.UsesFastDetection;
-        _disk.ApplyTiming(next.Timing);
+        _failureDetector.Timing.ApplyTiming(now, next.Timing, changeDeadline);
+        _failureDetector.UsesFastDetection = next.Timing.UsesFastDetection;
+        _slowDiskDetector.ApplyTiming(next.Timing);
         _departure.ApplyTiming(next.Timing);
         MayActAlone = LivenessKinds.AllowsActingWithoutMajority(next);
-        _sentBeacon = null;
+        _sentAnnouncement = null;
         SendHeartbeat(now, effects);
         if (_others != previousOthers && !_departure.HasBegun) RaiseConnectivityChanged(effects);
     }
@@ -264,14 +264,14 @@ public sealed class HeartbeatLiveness(
             return;
         }
 
-        ref var peer = ref _peers[from];
+        ref var peer = ref _failureDetector[from];
 
         // Check the history first: the incarnations that we remember do not apply to a node from another history.
         var hasSameHistory = _historyFilter.TryAdmit(now, from, heartbeat, _lastHeartbeats[self.Index], effects);
-        _historyFilter.UpdateRivals(now, _others, _peers.Pace.Token, effects);
+        _historyFilter.UpdateRivals(now, _others, _failureDetector.Timing.Token, effects);
         if (!hasSameHistory) return;
         if (!_incarnationFilter.TryAdmit(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
-        if (!_compatibility.CheckCompatible(now, from, heartbeat, _lastHeartbeats[from.Index], _beacon.Level, effects))
+        if (!_compatibility.CheckCompatible(now, from, heartbeat, _lastHeartbeats[from.Index], _announcement.Level, effects))
         {
             AnswerStartingPeer(from, heartbeat, effects);
             return;
@@ -286,13 +286,13 @@ public sealed class HeartbeatLiveness(
         heartbeat = heartbeat.RestrictTo(nodes);
         if (heartbeat.Incarnation > peer.Incarnation)
         {
-            peer = peer.ForNextIncarnation(heartbeat.Incarnation, _peers.Lossy.Contains(from));
-            if (heartbeat.Level < FeatureLevel.SizeProbes) _sizeProbes.Forget(from);
+            peer = peer.ForNextIncarnation(heartbeat.Incarnation, _failureDetector.Lossy.Contains(from));
+            if (heartbeat.Level < FeatureLevel.SizeProbes) _sizeProber.Forget(from);
         }
 
         if (heartbeat.Echo is { } echo) _roundTrips.Receive(now, from, heartbeat.Round, echo);
         if (peer.HasDeparted) return;
-        var isFresh = _peers.Receive(now, from, heartbeat);
+        var isFresh = _failureDetector.Receive(now, from, heartbeat);
         if (!isFresh) return;
         ApplyAcceptedHeartbeat(now, from, heartbeat, effects);
     }
@@ -324,8 +324,8 @@ public sealed class HeartbeatLiveness(
 
         // While this node is on probation, it ignores new contacts. An ignored peer is reported as returning once, and
         // then stays in that state.
-        var isIgnored = _ignored?.AppliesTo(from, heartbeat) == true;
-        var isReportedAndIgnored = isIgnored && _peers.Returning.Contains(from);
+        var isIgnored = _probation?.AppliesTo(from, heartbeat) == true;
+        var isReportedAndIgnored = isIgnored && _failureDetector.Returning.Contains(from);
         if (!Hears.Contains(from) && !isReportedAndIgnored) OnPeerReturning(now, from, isIgnored, effects);
         else if (!isUnchanged) RaiseConnectivityChanged(effects);
     }
@@ -338,16 +338,16 @@ public sealed class HeartbeatLiveness(
     {
         Invariant.That(!Hears.Contains(from));
         var mayCountAsHeard =
-            !isIgnored && _peers[from].HasStabilized(now, _peers.Pace.Token, isNeededForMajority: !_beacon.IsMajority);
+            !isIgnored && _failureDetector[from].HasStabilized(now, _failureDetector.Timing.Token, isNeededForMajority: !_announcement.IsMajority);
         if (!mayCountAsHeard)
         {
-            if (_peers.Returning.Contains(from)) return;
-            _peers.Returning += from;
+            if (_failureDetector.Returning.Contains(from)) return;
+            _failureDetector.Returning += from;
         }
         else
         {
-            _peers.Returning -= from;
-            _peers.Hears += from;
+            _failureDetector.Returning -= from;
+            _failureDetector.Hears += from;
             // Send an extra heartbeat, so that both sides agree within a round trip instead of two intervals.
             SendHeartbeat(now, effects);
         }
@@ -368,34 +368,34 @@ public sealed class HeartbeatLiveness(
         ScheduleHeartbeat(now, effects);
 
         // The timer is more than an interval late, so this node was stalled and its peers' heartbeats are still unread.
-        if (timerDelay > _peers.Pace.Heartbeat)
+        if (timerDelay > _failureDetector.Timing.Heartbeat)
         {
-            _peers.DiscountStall(timerDelay);
-            _disk.DiscountStall(timerDelay);
+            _failureDetector.DiscountStall(timerDelay);
+            _slowDiskDetector.DiscountStall(timerDelay);
         }
 
         var previousHeartbeat = _lastHeartbeats[self.Index];
-        _peers.Processor.OnTimer(timerDelay);
-        _peers.UpdateLossyLinks(now);
-        _historyFilter.UpdateRivals(now, _others, _peers.Pace.Token, effects);
-        if (_disk.TryStartTestWrite(now)) effects.Raise(DiskAsked.Instance);
-        Doubts = _peers.Lossy | (_sizeProbes.NarrowPeers & _others);
-        if (_disk.IsSlow) Doubts += self;
+        _failureDetector.Processor.OnTimer(timerDelay);
+        _failureDetector.UpdateLossyLinks(now);
+        _historyFilter.UpdateRivals(now, _others, _failureDetector.Timing.Token, effects);
+        if (_slowDiskDetector.TryStartTestWrite(now)) effects.Raise(DiskAsked.Instance);
+        Doubts = _failureDetector.Lossy | (_sizeProber.NarrowPeers & _others);
+        if (_slowDiskDetector.IsSlow) Doubts += self;
         var hasDroppedPeers = DropSilentPeers(now, effects);
         if (!hasDroppedPeers) SendHeartbeat(now, effects); // Dropping peers already sends a heartbeat.
         if (!previousHeartbeat.ReportsSameFaultsAs(_lastHeartbeats[self.Index])) RaiseConnectivityChanged(effects);
 
         // Probe the packet sizes of ignored peers too. Otherwise their links would count as narrow for ever, and this
         // node's probation would never end. A node with a slow processor probes no peer.
-        var ignoredReturning = _peers.Returning & (_ignored?.Peers ?? NodeSet.Empty);
-        var probed = _peers.Processor.IsSlow ? NodeSet.Empty : Hears | ignoredReturning;
-        _sizeProbes.OnHeartbeatTimer(probed, _lastHeartbeats, _roundTrips, _peers.Pace.Heartbeat, effects);
-        if (_beacon.Level >= FeatureLevel.NetworkBeats)
-            Reports.Networks?.SendBeats(Hears, _incarnation, _heartbeatCount, effects);
+        var ignoredReturning = _failureDetector.Returning & (_probation?.Peers ?? NodeSet.Empty);
+        var probed = _failureDetector.Processor.IsSlow ? NodeSet.Empty : Hears | ignoredReturning;
+        _sizeProber.OnHeartbeatTimer(probed, _lastHeartbeats, _roundTrips, _failureDetector.Timing.Heartbeat, effects);
+        if (_announcement.Level >= FeatureLevel.NetworkBeats)
+            Reporter.Networks?.SendBeats(Hears, _incarnation, _heartbeatCount, effects);
         if (_compatibility.SupportedLevels.Contains(FeatureLevel.KeepAlives))
-            KeepAliveSender.RequestKeepAlives(_peers.FindKeepAliveTargets(now), _lastHeartbeats, _incarnation, effects);
-        _peers.ScheduleSilenceCheck(now, effects);
-        Reports.ReportChanges(now, effects);
+            KeepAliveSender.RequestKeepAlives(_failureDetector.FindKeepAliveTargets(now), _lastHeartbeats, _incarnation, effects);
+        _failureDetector.ScheduleSilenceCheck(now, effects);
+        Reporter.ReportChanges(now, effects);
     }
 
     /// <summary>
@@ -403,13 +403,13 @@ public sealed class HeartbeatLiveness(
     /// </summary>
     private bool DropSilentPeers(Instant now, Effects effects)
     {
-        var silent = _peers.FindSilent(now);
+        var silent = _failureDetector.FindSilent(now);
         if (_departure.HasBegun || silent.IsEmpty) return false;
-        _peers.Hears -= silent;
+        _failureDetector.Hears -= silent;
         Invariant.That(_others.Contains(Hears));
         SendHeartbeat(now, effects);
-        Reports.HasUpdates = true;
-        Reports.ReportChanges(now, effects); // Report first, so that the log shows cause before effect.
+        Reporter.HasUpdates = true;
+        Reporter.ReportChanges(now, effects); // Report first, so that the log shows cause before effect.
         RaiseConnectivityChanged(effects);
         return true;
     }
@@ -421,9 +421,9 @@ public sealed class HeartbeatLiveness(
     /// </summary>
     private void OnFailureHint(Instant now, NodeId node, Effects effects)
     {
-        Invariant.That(_peers[node].WasEverHeard);
-        if (!_peers.IsFast) return;
-        var deadline = _peers[node].SilentSince + _peers.GetTimeout(node);
+        Invariant.That(_failureDetector[node].WasEverHeard);
+        if (!_failureDetector.UsesFastDetection) return;
+        var deadline = _failureDetector[node].SilentSince + _failureDetector.GetTimeout(node);
 
         // The timer gets one extra tick, because a silence must exceed the timeout to count.
         if (deadline < now) DropSilentPeers(now, effects);
@@ -434,16 +434,16 @@ public sealed class HeartbeatLiveness(
     {
         _incarnation = started.Incarnation;
         _compatibility.SupportedLevels = started.Speaks;
-        _historyFilter.Restore(started);
+        _historyFilter.Initialize(started);
         _incarnationFilter.MergeIncarnations(started.History?.LastSeen ?? []);
-        _beacon = _beacon with { Level = started.Level };
+        _announcement = _announcement with { Level = started.Level };
         SendHeartbeat(now, effects);
         ScheduleHeartbeat(now, effects);
     }
 
     private void OnGoodbye(Instant now, NodeId from, Event goodbye, Effects effects)
     {
-        if (!_others.Contains(from) || !_peers[from].WasEverHeard) return;
+        if (!_others.Contains(from) || !_failureDetector[from].WasEverHeard) return;
         if (_departure.HasBegun)
         {
             _departure.StopWaitingFor(from, now, effects);
@@ -451,15 +451,15 @@ public sealed class HeartbeatLiveness(
         }
 
         var incarnation = goodbye is Goodbye left ? left.Incarnation : ((DetachGoodbye)goodbye).Incarnation;
-        if (incarnation != _peers[from].Incarnation) return;
+        if (incarnation != _failureDetector[from].Incarnation) return;
         Invariant.That(incarnation > 0);
-        _peers[from].HasDeparted = true;
-        Reports.HasUpdates = true;
+        _failureDetector[from].HasDeparted = true;
+        Reporter.HasUpdates = true;
 
         // After a DetachGoodbye the node's resources keep running, so it must not be reported as having left.
         if (goodbye is Goodbye) effects.Raise(new PeerLeft(from, incarnation));
         if (!Hears.Contains(from)) return;
-        _peers.Hears -= from;
+        _failureDetector.Hears -= from;
         SendHeartbeat(now, effects);
         RaiseConnectivityChanged(effects);
     }
@@ -467,10 +467,10 @@ public sealed class HeartbeatLiveness(
     private void ScheduleHeartbeat(Instant now, Effects effects)
     {
         Invariant.That(!_departure.HasBegun);
-        _nextHeartbeatAt = now + _peers.Pace.Heartbeat;
-        effects.After(_peers.Pace.Heartbeat, BeatDue.Instance);
-        if (!_peers.IsFast && _compatibility.SupportedLevels.Contains(FeatureLevel.KeepAlives))
-            KeepAliveSender.Schedule(_peers.Pace.Heartbeat, effects);
+        _nextHeartbeatAt = now + _failureDetector.Timing.Heartbeat;
+        effects.After(_failureDetector.Timing.Heartbeat, BeatDue.Instance);
+        if (!_failureDetector.UsesFastDetection && _compatibility.SupportedLevels.Contains(FeatureLevel.KeepAlives))
+            KeepAliveSender.Schedule(_failureDetector.Timing.Heartbeat, effects);
     }
 
     /// <summary>Sends a heartbeat to all peers. It is rebuilt only if its content has changed.</summary>
@@ -480,26 +480,26 @@ public sealed class HeartbeatLiveness(
         Invariant.That(_incarnation > 0);
         var round = 1 + _heartbeatCount / HeartbeatHistory.HeartbeatsPerRound;
         var previousHeartbeat = _lastHeartbeats[self.Index];
-        var isSlow = _peers.Processor.IsSlow;
-        var narrow = _sizeProbes.StableNarrowPeers & Doubts;
-        var history = _beacon.Level >= FeatureLevel.Identity ? _historyFilter.OwnReport : null;
+        var hasSlowProcessor = _failureDetector.Processor.IsSlow;
+        var narrow = _sizeProber.StableNarrowPeers & Doubts;
+        var historyReport = _announcement.Level >= FeatureLevel.Identity ? _historyFilter.OwnReport : null;
 
         // The previous heartbeat is reused if none of its fields that can change would differ.
-        var isUpToDate = ReferenceEquals(previousHeartbeat.History, history) && previousHeartbeat.Round == round
+        var isUpToDate = ReferenceEquals(previousHeartbeat.History, historyReport) && previousHeartbeat.Round == round
             && previousHeartbeat.Hears == Hears && previousHeartbeat.Doubts == Doubts
-            && previousHeartbeat.HasSlowProcessor == isSlow
-            && previousHeartbeat.Narrow == narrow && previousHeartbeat.HasStalled == _sizeProbes.HasStalled
-            && ReferenceEquals(_sentBeacon, _beacon);
+            && previousHeartbeat.HasSlowProcessor == hasSlowProcessor
+            && previousHeartbeat.Narrow == narrow && previousHeartbeat.HasStalled == _sizeProber.HasStalled
+            && ReferenceEquals(_sentAnnouncement, _announcement);
         if (!isUpToDate)
         {
             var levels = _compatibility.SupportedLevels;
             _lastHeartbeats[self.Index] = new Heartbeat(
-                _incarnation, _compatibility.ConfigurationHash, Hears, _beacon.Value, levels.Oldest, levels.Newest,
-                _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, Echo: null, narrow, _sizeProbes.HasStalled,
-                _historyFilter.Generation, history, Watchdog: history is null ? 0 : Watchdog);
+                _incarnation, _compatibility.ConfigurationHash, Hears, _announcement.Value, levels.Oldest, levels.Newest,
+                _announcement.Level, round, Doubts, _announcement.Refuses, hasSlowProcessor, Echo: null, narrow, _sizeProber.HasStalled,
+                _historyFilter.Generation, historyReport, Watchdog: historyReport is null ? 0 : Watchdog);
         }
 
-        _sentBeacon = _beacon;
+        _sentAnnouncement = _announcement;
         var outgoing = _lastHeartbeats[self.Index];
 
         // Only the first heartbeat of a round carries an echo, which measures the round-trip time.
@@ -511,10 +511,10 @@ public sealed class HeartbeatLiveness(
     {
         Invariant.That(!Hears.Contains(self));
         Invariant.That(_lastHeartbeats[self.Index].Hears == Hears);
-        Reports.HasUpdates = true;
+        Reporter.HasUpdates = true;
         var connectivity =
-            new Connectivity(self, [.. _lastHeartbeats]) { Returning = _peers.Returning, Flapping = _peers.Flapping };
-        _impairment.Update(connectivity, _peers.HasCarrier, effects);
+            new Connectivity(self, [.. _lastHeartbeats]) { Returning = _failureDetector.Returning, Flapping = _failureDetector.Flapping };
+        _impairment.Update(connectivity, _failureDetector.HasCarrier, effects);
         effects.Raise(new ConnectivityChanged(connectivity));
     }
 }

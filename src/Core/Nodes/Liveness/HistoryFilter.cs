@@ -59,7 +59,7 @@ internal sealed class HistoryFilter
     private NodeSet _unrelatedPeers;
 
     // Whether this incarnation has started in the stood-down state. It then admits no peer at all.
-    private bool _hasStoodDown;
+    private bool _hasStartedStoodDown;
 
     // True if this node's store has had quorum below protocol level 4, which introduced cluster identities. Its cluster
     // is then older than identities, so a peer whose cluster was founded with one (IsOriginal) is of another cluster.
@@ -72,20 +72,20 @@ internal sealed class HistoryFilter
     public HistoryReport OwnReport { get; private set; } = new(Cluster: 0, IsOriginal: false, ServiceState.Idle);
 
     /// <summary>Initializes the filter from what this node's store held at startup.</summary>
-    public void Restore(Started started)
+    public void Initialize(Started started)
     {
         Generation = started.Generation;
         _stoodDownFor = started.StoodDownFor;
-        _hasStoodDown = started.HasStoodDown;
+        _hasStartedStoodDown = started.HasStoodDown;
         _predatesIdentities = started is { Level: < FeatureLevel.Identity, History.IsNew: false };
-        var state = InitialServiceState(started);
+        var state = GetInitialServiceState(started);
         OwnReport = new HistoryReport(started.Cluster?.Id ?? 0, started.Cluster?.IsOriginal == true, state);
     }
 
-    private ServiceState InitialServiceState(Started started)
+    private ServiceState GetInitialServiceState(Started started)
     {
         if (!_stoodDownFor.IsEmpty || started.IsRemoved) return ServiceState.Yielded;
-        if (started.History is null || _hasStoodDown) return ServiceState.Idle;
+        if (started.History is null || _hasStartedStoodDown) return ServiceState.Idle;
         return ServiceState.Contending;
     }
 
@@ -94,7 +94,7 @@ internal sealed class HistoryFilter
 
     public void Handle(ServiceChanged changed)
     {
-        if (!_hasStoodDown) OwnReport = OwnReport with { State = changed.State };
+        if (!_hasStartedStoodDown) OwnReport = OwnReport with { State = changed.State };
     }
 
     /// <summary>
@@ -117,14 +117,14 @@ internal sealed class HistoryFilter
         var peer = _peers[from.Index] ??= new Peer();
 
         // A node that predates cluster identities sends none in its heartbeats, so it must reject the peer explicitly.
-        var isRefused = _predatesIdentities && peerHeartbeat.History is { IsOriginal: true };
-        if (isRefused) effects.Send(from, new HistoryDiffers(ownHeartbeat.Incarnation));
+        var mustRefusePeer = _predatesIdentities && peerHeartbeat.History is { IsOriginal: true };
+        if (mustRefusePeer) effects.Send(from, new HistoryDiffers(ownHeartbeat.Incarnation));
 
         // The relation says what the peer's history is to this node's: the same, an ancestor (before a recovery or
         // restore), a descendant (after one), a sibling (another recovery or restore), or foreign (another cluster).
         var hasRefusedThisNode = peer.ForeignIncarnation == peerHeartbeat.Incarnation;
         var ownLineage = new Lineage(OwnReport.Cluster, Generation, ownHeartbeat.Level);
-        peer.Relation = isRefused || hasRefusedThisNode
+        peer.Relation = mustRefusePeer || hasRefusedThisNode
             ? HistoryRelation.Foreign
             : ownLineage.GetRelationOf(Lineage.FromHeartbeat(peerHeartbeat));
         peer.LastHeardAt = now;
@@ -146,7 +146,7 @@ internal sealed class HistoryFilter
         var isAboutToBecomeRival = _unrelatedPeers.Contains(from)
             && peer.State == ServiceState.Contending && ownHeartbeat.History?.State == ServiceState.Serving;
         if (peer.Relation == HistoryRelation.Ancestor || isAboutToBecomeRival) effects.Send(from, ownHeartbeat);
-        return peer is { Relation: HistoryRelation.Same, HasStoodDown: false } && !_hasStoodDown;
+        return peer is { Relation: HistoryRelation.Same, HasStoodDown: false } && !_hasStartedStoodDown;
     }
 
     /// <summary>
@@ -197,7 +197,7 @@ internal sealed class HistoryFilter
     /// <summary>Returns a warning for each rejected peer, or none if this node has stood down itself.</summary>
     public IEnumerable<Finding> FindingsAbout(NodeSet others, Func<NodeId, string> nameOf)
     {
-        var nodes = _hasStoodDown ? NodeSet.Empty : others;
+        var nodes = _hasStartedStoodDown ? NodeSet.Empty : others;
         return nodes.Select(node => FindRejectionWarning(node, nameOf)).OfType<Finding>();
     }
 

@@ -35,10 +35,10 @@ internal sealed class IncarnationFilter
     /// <summary>
     /// Returns whether a heartbeat's incarnation is high enough, and sends a rejection if not.
     /// <paramref name="highestHeard"/> is the highest incarnation of the peer that this node has heard, and
-    /// <paramref name="isHeard"/> is true if that incarnation is still running. A delayed packet of an earlier
+    /// <paramref name="isHighestRunning"/> is true if that incarnation is still running. A delayed packet of an earlier
     /// incarnation causes a rejection too, which is harmless: the running incarnation sees that it names another one.
     /// </summary>
-    public bool TryAdmit(NodeId from, Heartbeat heartbeat, ulong highestHeard, bool isHeard, Effects effects)
+    public bool TryAdmit(NodeId from, Heartbeat heartbeat, ulong highestHeard, bool isHighestRunning, Effects effects)
     {
         var highestRemembered = from.Index < _highestIncarnations.Length ? _highestIncarnations[from.Index] : 0;
         var minIncarnation = Math.Max(highestHeard, highestRemembered);
@@ -49,7 +49,7 @@ internal sealed class IncarnationFilter
         {
             // The peer's release does not understand the rejection, so warn the administrator instead. If a later
             // incarnation is running, this heartbeat is only a delayed packet, and needs no warning.
-            if (!isHeard) _rejectedOldReleases |= NodeSet.Of(from);
+            if (!isHighestRunning) _rejectedOldReleases |= NodeSet.Of(from);
         }
         else if (minIncarnation <= Incarnations.MaxReported)
         {

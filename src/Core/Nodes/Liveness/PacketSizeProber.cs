@@ -34,7 +34,7 @@ internal sealed class PacketSizeProber(NodeId self)
     private static readonly SizeProbe RoutineSmall = Small with { IsRoutine = true };
     private static readonly SizeProbe RoutineLarge = Large with { IsRoutine = true };
 
-    private readonly RoutineProbeScheduler _routine = new(self);
+    private readonly RoutineProbeScheduler _routineScheduler = new(self);
 
     // By node index: how many small probes in a row arrived without a large one.
     private int[] _missedLargeProbes = [];
@@ -46,7 +46,7 @@ internal sealed class PacketSizeProber(NodeId self)
     private NodeSet _awaitingProbes;
 
     // The peers from which a large probe has arrived in this period.
-    private NodeSet _passed;
+    private NodeSet _passedInPeriod;
 
     // The peers whose last MissedToBecomeNarrow large probes were all lost. NarrowPeers follows this set with a delay.
     private NodeSet _losingLargeProbes;
@@ -91,14 +91,14 @@ internal sealed class PacketSizeProber(NodeId self)
                 OnProbesRequested(input.From, asked, effects);
                 break;
             case SizeProbe { IsRoutine: true } probe:
-                _routine.Receive(input.From, probe);
+                _routineScheduler.Receive(input.From, probe);
                 break;
             case SizeProbe probe:
                 Receive(input.From, probe, effects);
                 break;
         }
 
-        Invariant.That(!_underTest.Overlaps(_passed));
+        Invariant.That(!_underTest.Overlaps(_passedInPeriod));
     }
 
     /// <summary>
@@ -111,11 +111,11 @@ internal sealed class PacketSizeProber(NodeId self)
         AdvanceCounters();
 
         // A routine pair that arrived without its large probe starts a test of that link.
-        foreach (var peer in _routine.DrainIncompletePairs())
+        foreach (var peer in _routineScheduler.DrainIncompletePairs())
         {
-            MissedCountOf(peer) = Math.Max(1, MissedCountOf(peer));
+            GetMissedCountRef(peer) = Math.Max(1, GetMissedCountRef(peer));
             _underTest += peer;
-            _passed -= peer;
+            _passedInPeriod -= peer;
         }
 
         _underTest = FilterTestable((_underTest | _losingLargeProbes) & peers, lastHeartbeats);
@@ -135,7 +135,7 @@ internal sealed class PacketSizeProber(NodeId self)
         _beatsInPeriod = (_beatsInPeriod + 1) % BeatsPerPeriod;
         if (_beatsInPeriod == 0)
         {
-            _passed = NodeSet.Empty;
+            _passedInPeriod = NodeSet.Empty;
             _stalled &= _underTest | NarrowPeers;
         }
         // Once per token, stop waiting for the requested pairs and so ask again: a request or reply may have been lost.
@@ -147,7 +147,7 @@ internal sealed class PacketSizeProber(NodeId self)
         Effects effects)
     {
         peers &= lastHeartbeats[self.Index].Hears;
-        var targets = _routine.SelectPeersNearNewBreaks(peers, lastHeartbeats);
+        var targets = _routineScheduler.SelectPeersNearNewBreaks(peers, lastHeartbeats);
         var isPeriodStart = _beatsInPeriod == 0;
         if (targets.IsEmpty && !isPeriodStart) return;
 
@@ -155,7 +155,7 @@ internal sealed class PacketSizeProber(NodeId self)
         var maxRoundTrip = new TimeSpan(heartbeatInterval.Ticks / 4);
         var fastPeers = FilterTestable(roundTrips.FindPeersFasterThan(maxRoundTrip, peers), lastHeartbeats);
         targets &= fastPeers;
-        if (isPeriodStart) targets |= _routine.BeginPeriod(fastPeers);
+        if (isPeriodStart) targets |= _routineScheduler.BeginPeriod(fastPeers);
         effects.Send(targets, RoutineLarge);
         effects.Send(targets, RoutineSmall);
     }
@@ -167,12 +167,12 @@ internal sealed class PacketSizeProber(NodeId self)
     public void Forget(NodeId peer)
     {
         Invariant.That(!_losingLargeProbes.Contains(peer) || peer.Index < _missedLargeProbes.Length);
-        MissedCountOf(peer) = 0;
+        GetMissedCountRef(peer) = 0;
         _losingLargeProbes -= peer;
         NarrowPeers -= peer;
     }
 
-    private ref int MissedCountOf(NodeId peer)
+    private ref int GetMissedCountRef(NodeId peer)
     {
         Invariant.That(peer != self);
         NodeSet.Of(peer).MakeRoomIn(ref _missedLargeProbes);
@@ -195,7 +195,7 @@ internal sealed class PacketSizeProber(NodeId self)
     private void OnProbesRequested(NodeId from, ProbesAsked request, Effects effects)
     {
         if (request.HasStalled) OnStalled(NodeSet.Of(from));
-        _underTest |= NodeSet.Of(from) - _passed;
+        _underTest |= NodeSet.Of(from) - _passedInPeriod;
         effects.Send(from, Large);
         effects.Send(from, Small);
     }
@@ -207,37 +207,37 @@ internal sealed class PacketSizeProber(NodeId self)
     private void OnStalled(NodeSet peers)
     {
         var newlyStalled = peers - _stalled;
-        _passed -= newlyStalled;
-        _underTest |= peers - _passed;
+        _passedInPeriod -= newlyStalled;
+        _underTest |= peers - _passedInPeriod;
         _stalled |= peers;
     }
 
     private void Receive(NodeId from, SizeProbe probe, Effects effects)
     {
-        ref var missed = ref MissedCountOf(from);
+        ref var missedCount = ref GetMissedCountRef(from);
         var isSmallProbe = probe.Padding.Bytes.IsEmpty;
         if (isSmallProbe)
         {
-            missed = Math.Min(missed + 1, MissedToBecomeNarrow);
+            missedCount = Math.Min(missedCount + 1, MissedToBecomeNarrow);
             _awaitingProbes -= from;
         }
         else
         {
-            missed = -1; // The small probe of this pair follows, and brings the count to zero.
+            missedCount = -1; // The small probe of this pair follows, and brings the count to zero.
             _underTest -= from;
-            _passed += from;
+            _passedInPeriod += from;
         }
-        var losing = missed == MissedToBecomeNarrow ? _losingLargeProbes + from : _losingLargeProbes - from;
+        var losing = missedCount == MissedToBecomeNarrow ? _losingLargeProbes + from : _losingLargeProbes - from;
         if (losing != _losingLargeProbes)
         {
             _losingLargeProbes = losing;
             _beatsSinceChange = 0;
         }
-        Invariant.That(missed >= 0 || !_losingLargeProbes.Contains(from));
-        if (missed == MissedToBecomeNarrow) _passed -= from;
+        Invariant.That(missedCount >= 0 || !_losingLargeProbes.Contains(from));
+        if (missedCount == MissedToBecomeNarrow) _passedInPeriod -= from;
 
         // Once several large probes are missing, and until the link counts as narrow, both ends test all their links.
-        var isLinkSuspect = missed is >= MissedToTestAll and not MissedToBecomeNarrow;
+        var isLinkSuspect = missedCount is >= MissedToTestAll and not MissedToBecomeNarrow;
         if (!isLinkSuspect) return;
         TestAllLinks();
         effects.Send(from, new ProbesAsked(IsForAll: true));
@@ -247,7 +247,7 @@ internal sealed class PacketSizeProber(NodeId self)
     {
         // Mark every possible node. The next heartbeat narrows the set down to the actual peers.
         _underTest = NodeSet.FirstNodes(NodeSet.Capacity);
-        _passed = NodeSet.Empty;
+        _passedInPeriod = NodeSet.Empty;
     }
 }
 

@@ -56,11 +56,11 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
     /// Returns whether the sender of a heartbeat is compatible, and raises events about any difference.
     /// </summary>
     /// <param name="lastCompatible">The last compatible heartbeat from that node.</param>
-    /// <param name="level">The protocol level in force on this node.</param>
+    /// <param name="localLevel">The protocol level in force on this node.</param>
     public bool CheckCompatible(
-        Instant now, NodeId from, Heartbeat heartbeat, Heartbeat lastCompatible, int level, Effects effects)
+        Instant now, NodeId from, Heartbeat heartbeat, Heartbeat lastCompatible, int localLevel, Effects effects)
     {
-        Invariant.That(SupportedLevels.Contains(level));
+        Invariant.That(SupportedLevels.Contains(localLevel));
 
         // An incarnation has been compatible before if the last compatible heartbeat is one of its own.
         var wasCompatible = lastCompatible.Incarnation == heartbeat.Incarnation;
@@ -75,13 +75,13 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
         {
             var isTemporary = wasCompatible && now < _tolerateUntil;
             var isExcluded = !isTemporary && !SettingList.AgreeOnVital(heartbeat.Configuration, configurationHash);
-            var mustAdoptLevelFirst = MustAdoptLevelFirst(heartbeat, level);
-            var speaksNewerLevel = heartbeat.Newest > heartbeat.Level;
+            var mustAdoptLevelFirst = MustAdoptLevelFirst(heartbeat, localLevel);
+            var supportsNewerLevel = heartbeat.Newest > heartbeat.Level;
             effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, IsKeptOut: isExcluded)
             {
                 IsPassing = isTemporary,
-                LowLevel = speaksNewerLevel ? heartbeat.Level : 0,
-                OwnLevel = level,
+                LowLevel = supportsNewerLevel ? heartbeat.Level : 0,
+                OwnLevel = localLevel,
                 Level = heartbeat.Level,
                 Cluster = heartbeat.History?.Cluster ?? 0,
                 Watchdog = heartbeat.Watchdog,
@@ -100,10 +100,10 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
             effects.Raise(new PeerReconfigured(from));
         }
 
-        var reason = DescribeLevelMismatch(heartbeat, level);
-        var areLevelsCompatible = reason == "";
+        var levelMismatch = DescribeLevelMismatch(heartbeat, localLevel);
+        var areLevelsCompatible = levelMismatch == "";
         if (areLevelsCompatible) return true;
-        effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, IsKeptOut: true, reason));
+        effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, IsKeptOut: true, levelMismatch));
         return false;
     }
 
@@ -114,26 +114,26 @@ internal sealed class PeerCompatibility(ulong configurationHash, TimingOptions t
     /// (scenario a-new-node-with-an-old-file-is-reset-by-its-pill). A node that already has a view is exempt, because
     /// it may never adopt a level.
     /// </summary>
-    private static bool MustAdoptLevelFirst(Heartbeat heartbeat, int level)
+    private static bool MustAdoptLevelFirst(Heartbeat heartbeat, int localLevel)
     {
         // Heartbeats report the watchdog from the level Identity on.
-        var isBelowWatchdogLevel = level >= FeatureLevel.Identity && heartbeat.Level < FeatureLevel.Identity;
+        var isBelowWatchdogLevel = localLevel >= FeatureLevel.Identity && heartbeat.Level < FeatureLevel.Identity;
         var hasNoView = heartbeat.Beacon == 0;
-        var speaksOwnLevel = heartbeat.Newest >= level;
-        return isBelowWatchdogLevel && hasNoView && speaksOwnLevel;
+        var supportsLocalLevel = heartbeat.Newest >= localLevel;
+        return isBelowWatchdogLevel && hasNoView && supportsLocalLevel;
     }
 
     /// <summary>
     /// Returns why the protocol levels are incompatible, or an empty string if they are not. A node that does not speak
     /// the level in force cannot be a member, and reports that itself.
     /// </summary>
-    private string DescribeLevelMismatch(Heartbeat heartbeat, int level)
+    private string DescribeLevelMismatch(Heartbeat heartbeat, int localLevel)
     {
         if (!SupportedLevels.Contains(heartbeat.Level))
             return $"it is at protocol level {heartbeat.Level}, and this node speaks {SupportedLevels}";
         var peerLevels = new LevelRange(heartbeat.Oldest, heartbeat.Newest);
-        return peerLevels.Contains(level)
+        return peerLevels.Contains(localLevel)
             ? ""
-            : $"this node is at protocol level {level}, and that one speaks {peerLevels}";
+            : $"this node is at protocol level {localLevel}, and that one speaks {peerLevels}";
     }
 }

@@ -16,17 +16,17 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
     private const int MissedToBecomeLossy = 5;
     private const int MissedToRecover = 1;
 
-    private readonly Link[] _links = new Link[networkCount];
+    private readonly Link[] _networks = new Link[networkCount];
 
     // The newest beat that has arrived on any network, and when it first arrived.
     private (ulong Incarnation, ulong Number) _newest;
     private Instant _newestAt;
 
     /// <summary>Whether the network is lossy or down for the packets from the peer to this node.</summary>
-    public bool IsImpairedHere(int network) => _links[network].Condition != NetworkCondition.Up;
+    public bool IsImpairedHere(int network) => _networks[network].Condition != NetworkCondition.Up;
 
     /// <summary>Whether the network is lossy or down in either direction.</summary>
-    public bool IsImpaired(int network) => IsImpairedHere(network) || _links[network].IsImpairedThere;
+    public bool IsImpaired(int network) => IsImpairedHere(network) || _networks[network].IsImpairedThere;
 
     /// <summary>Records a beat. One that arrives after its successor is late, and counts as lost.</summary>
     /// <returns>True if the condition of a network has changed, at either end.</returns>
@@ -42,29 +42,29 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
         var hasChanged = false;
         if (isFirstCopyOfBeat) hasChanged = BeginBeat(now, beat, heartbeatInterval);
         Invariant.That(_newestAt <= now);
-        ref var link = ref _links[beat.Network];
-        if (!link.HasNewestBeat)
+        ref var state = ref _networks[beat.Network];
+        if (!state.HasNewestBeat)
         {
-            link.HasNewestBeat = true;
-            link.LastHeard = now;
-            link.Lag = now - _newestAt;
+            state.HasNewestBeat = true;
+            state.LastHeard = now;
+            state.Lag = now - _newestAt;
         }
         return hasChanged;
     }
 
     public NetworkEvidence GetEvidence(int network, string name, Instant now)
     {
-        var link = _links[network];
-        Invariant.That(link.MissedBits <= WindowMask);
+        var state = _networks[network];
+        Invariant.That(state.MissedBits <= WindowMask);
         return new NetworkEvidence(
-            name, link.Condition, now - link.LastHeard, BitOperations.PopCount(link.MissedBits), link.Lag,
-            link.IsImpairedThere);
+            name, state.Condition, now - state.LastHeard, BitOperations.PopCount(state.MissedBits), state.Lag,
+            state.IsImpairedThere);
     }
 
     /// <summary>
     /// Returns a network's next condition. A network that comes back counts as lossy at first, because it may flap.
     /// </summary>
-    private static NetworkCondition NextCondition(NetworkCondition current, uint missedBits)
+    private static NetworkCondition GetNextCondition(NetworkCondition current, uint missedBits)
     {
         Invariant.That(missedBits <= WindowMask);
         var missedCount = BitOperations.PopCount(missedBits);
@@ -94,18 +94,18 @@ internal sealed class PeerNetworkTracker(NodeId self, int networkCount)
         var hasChanged = false;
         for (var network = 0; network < networkCount; network++)
         {
-            ref var link = ref _links[network];
-            var before = (link.Condition, link.IsImpairedThere);
+            ref var state = ref _networks[network];
+            var before = (state.Condition, state.IsImpairedThere);
             if (isOutsideBurst)
             {
-                var missedBit = link.HasNewestBeat ? 0U : 1U;
-                link.MissedBits = (link.MissedBits << 1 | missedBit) & WindowMask;
+                var missedBit = state.HasNewestBeat ? 0U : 1U;
+                state.MissedBits = (state.MissedBits << 1 | missedBit) & WindowMask;
             }
 
-            link.HasNewestBeat = false;
-            link.Condition = NextCondition(link.Condition, link.MissedBits);
-            link.IsImpairedThere = network < beat.Impaired.Count && beat.Impaired[network].Contains(self);
-            hasChanged |= before != (link.Condition, link.IsImpairedThere);
+            state.HasNewestBeat = false;
+            state.Condition = GetNextCondition(state.Condition, state.MissedBits);
+            state.IsImpairedThere = network < beat.Impaired.Count && beat.Impaired[network].Contains(self);
+            hasChanged |= before != (state.Condition, state.IsImpairedThere);
         }
 
         _newest = (beat.Incarnation, beat.Number);

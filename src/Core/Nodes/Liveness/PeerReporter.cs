@@ -32,7 +32,7 @@ internal sealed class PeerReporter(
 
     // The failure detector's suspect and returning peers at the last report. The detector changes these sets without
     // setting HasUpdates, so ReportChanges compares them itself.
-    private (NodeSet Suspects, NodeSet Returning) _reportedSets;
+    private (NodeSet Suspects, NodeSet Returning) _reportedSuspectsAndReturning;
 
     // The peers for which the condition of a network has changed since the last report.
     private NodeSet _peersWithNetworkChanges;
@@ -53,7 +53,7 @@ internal sealed class PeerReporter(
 
             // A narrow peer is one from which large packets get lost.
             var narrow = probes.NarrowPeers & detector.Hears;
-            if (!narrow.IsEmpty) yield return LowMtu.Of(NamesOf(narrow));
+            if (!narrow.IsEmpty) yield return LowMtu.Of(JoinNames(narrow));
         }
     }
 
@@ -65,7 +65,7 @@ internal sealed class PeerReporter(
             foreach (var (index, name) in (Networks?.Names ?? []).Index())
             {
                 var peers = Networks?.FindImpairedPeers(index, detector.Hears) ?? NodeSet.Empty;
-                if (!peers.IsEmpty) yield return ImpairedNetwork.About(name, NamesOf(peers));
+                if (!peers.IsEmpty) yield return ImpairedNetwork.About(name, JoinNames(peers));
             }
         }
     }
@@ -90,7 +90,7 @@ internal sealed class PeerReporter(
     {
         Invariant.That(others.Contains(detector.Hears));
         if (!detector.Hears.Contains(from)) return;
-        var hasChanged = Networks?.Receive(now, from, beat, detector.Pace.Heartbeat) == true;
+        var hasChanged = Networks?.Receive(now, from, beat, detector.Timing.Heartbeat) == true;
         if (!hasChanged) return;
         HasUpdates = true;
         _peersWithNetworkChanges += from;
@@ -102,11 +102,11 @@ internal sealed class PeerReporter(
     /// </summary>
     public void ReportChanges(Instant now, Effects effects)
     {
-        var haveSetsChanged = _reportedSets != (detector.Suspects, detector.Returning);
+        var haveSetsChanged = _reportedSuspectsAndReturning != (detector.Suspects, detector.Returning);
         if (!HasUpdates && !haveSetsChanged) return;
         Invariant.That(others.Contains(detector.Suspects | detector.Returning));
         HasUpdates = false;
-        _reportedSets = (detector.Suspects, detector.Returning);
+        _reportedSuspectsAndReturning = (detector.Suspects, detector.Returning);
         foreach (var peer in others)
         {
             var assessment = Assess(peer);
@@ -162,7 +162,7 @@ internal sealed class PeerReporter(
         if (detector.Processor.IsSlow) state.Add("has a slow processor", true);
     }
 
-    private string NamesOf(NodeSet peers)
+    private string JoinNames(NodeSet peers)
     {
         Invariant.That(others.Contains(peers));
         return string.Join(", ", peers.Select(nameOf));

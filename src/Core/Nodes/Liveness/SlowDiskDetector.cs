@@ -11,8 +11,8 @@ namespace Ocf.Nodes;
 internal sealed class SlowDiskDetector(TimingOptions timing)
 {
     private const int TokensBetweenWrites = 5;
-    private const int SlowWritesThreshold = 2;
-    private const int FastWritesThreshold = 3;
+    private const int SlowWritesToBecomeSlow = 2;
+    private const int FastWritesToRecover = 3;
 
     // When the next test write is due; null before the first heartbeat.
     private Instant? _nextWriteAt;
@@ -37,7 +37,7 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
         {
             // The last write is still pending. If it hangs for a token per slow write of the threshold, count the disk
             // as slow now, because the write may never complete.
-            IsSlow |= now - startedAt > SlowWritesThreshold * timing.Token;
+            IsSlow |= now - startedAt > SlowWritesToBecomeSlow * timing.Token;
             return false;
         }
 
@@ -57,15 +57,15 @@ internal sealed class SlowDiskDetector(TimingOptions timing)
         // A write is slow above two heartbeat intervals, and fast within one. In between it resets both counts.
         _consecutiveSlowWrites = duration > 2 * timing.Heartbeat ? _consecutiveSlowWrites + 1 : 0;
         _consecutiveFastWrites = duration <= timing.Heartbeat ? _consecutiveFastWrites + 1 : 0;
-        if (_consecutiveSlowWrites >= SlowWritesThreshold) IsSlow = true;
-        if (_consecutiveFastWrites >= FastWritesThreshold) IsSlow = false;
+        if (_consecutiveSlowWrites >= SlowWritesToBecomeSlow) IsSlow = true;
+        if (_consecutiveFastWrites >= FastWritesToRecover) IsSlow = false;
 
         // A test write delays the writes that a view change needs, so a disk that is known to be slow is tested half as
         // often. After a first slow write, the next test follows at once.
-        var periods = 1;
-        if (IsSlow) periods = 2;
-        else if (_consecutiveSlowWrites > 0) periods = 0;
-        _nextWriteAt = now + periods * TokensBetweenWrites * timing.Token;
+        var intervalsToWait = 1;
+        if (IsSlow) intervalsToWait = 2;
+        else if (_consecutiveSlowWrites > 0) intervalsToWait = 0;
+        _nextWriteAt = now + intervalsToWait * TokensBetweenWrites * timing.Token;
     }
 
     /// <summary>

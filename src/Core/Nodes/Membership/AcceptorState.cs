@@ -12,10 +12,10 @@ namespace Ocf.Nodes;
 /// to form its very first quorum. A node whose store is empty, or was rolled back to an older state, may have forgotten
 /// promises. It takes part as a <i>newcomer</i>, without a vote, until it has caught up (<see cref="HasNewStore"/>).
 /// </remarks>
-internal sealed class AcceptorState(NodeSet configured)
+internal sealed class AcceptorState(NodeSet knownNodes)
 {
     // By node index: the newest known incarnation.
-    private ulong[] _lastSeen = new ulong[configured.IndexLimit];
+    private ulong[] _lastSeen = new ulong[knownNodes.IndexLimit];
 
     // The copy of _lastSeen that LastSeen returned last.
     private ulong[] _lastSeenSnapshot = [];
@@ -25,7 +25,7 @@ internal sealed class AcceptorState(NodeSet configured)
     private ulong _storeId;
 
     // Whether the cluster file, the machine's records or the store showed at the start that the cluster exists.
-    private bool _hasEvidence;
+    private bool _knewOfClusterAtStart;
 
     // Whether this node, as a newcomer, has shared a view with an established member, and so knows that the cluster
     // exists.
@@ -38,13 +38,13 @@ internal sealed class AcceptorState(NodeSet configured)
     public bool HasNewStore { get; private set; } = true;
 
     /// <summary>Whether this node is a newcomer that knows of the cluster, and so must not found another.</summary>
-    public bool MustNotFoundCluster => HasNewStore && (_hasEvidence || _hasMetCluster);
+    public bool MustNotFoundCluster => HasNewStore && (_knewOfClusterAtStart || _hasMetCluster);
 
     /// <summary>
     /// The recent promises of this node and of its peers. A proposer compares the members' memories: if a peer
     /// remembers a promise that a node has forgotten, that node's store was rolled back. Null below protocol level 4.
     /// </summary>
-    public PromiseMemory? Memory { get; private set; }
+    public PromiseMemory? RecentPromises { get; private set; }
 
     /// <summary>The epoch of this node's last promise; zero before the first.</summary>
     public ulong Epoch { get; private set; }
@@ -90,10 +90,10 @@ internal sealed class AcceptorState(NodeSet configured)
     public ulong NextEpoch => Math.Max(Epoch, HighestSeenEpoch) + 1;
 
     /// <summary>
-    /// Loads the state from the store. <paramref name="isFounded"/> is true if the cluster file states that the cluster
+    /// Loads the state from the store. <paramref name="isClusterDeclaredFounded"/> is true if the cluster file states that the cluster
     /// already exists.
     /// </summary>
-    public void Restore(Started started, bool isFounded)
+    public void Restore(Started started, bool isClusterDeclaredFounded)
     {
         Invariant.That(Epoch == 0, Epoch);
         HighestSeenLevel = started.Level;
@@ -103,8 +103,8 @@ internal sealed class AcceptorState(NodeSet configured)
 
         // A generation means that the cluster was recovered or restored. Signs of an existing cluster are ignored then.
         // They are not needed, because the first quorum of a generation must include all nodes that it started with.
-        _hasEvidence = started.Generation is null
-            && (isFounded || started.Evidence.Cluster != 0 || started.Cluster is not null);
+        _knewOfClusterAtStart = started.Generation is null
+            && (isClusterDeclaredFounded || started.Evidence.Cluster != 0 || started.Cluster is not null);
         foreach (var record in started.Records)
         {
             if (record is not PromiseRecord stored) continue;
@@ -112,7 +112,7 @@ internal sealed class AcceptorState(NodeSet configured)
             Founder = stored.Founder;
             PreviousPromisedView = PromisedView;
             HasNewStore = stored.IsNew;
-            Memory = stored.Memory;
+            RecentPromises = stored.Memory;
             _hasMetCluster = stored.HasMetCluster;
             IncarnationList.Merge(_lastSeen, stored.LastSeen);
         }
@@ -130,8 +130,8 @@ internal sealed class AcceptorState(NodeSet configured)
     /// </summary>
     public void MakeRoomFor(NodeSet nodes)
     {
-        configured |= nodes;
-        configured.MakeRoomIn(ref _lastSeen);
+        knownNodes |= nodes;
+        knownNodes.MakeRoomIn(ref _lastSeen);
     }
 
     /// <summary>Whether this is exactly the proposal that was promised last.</summary>
@@ -156,7 +156,7 @@ internal sealed class AcceptorState(NodeSet configured)
     {
         Invariant.That(propose.Epoch > Epoch, propose.Epoch, Epoch);
         Invariant.That(
-            configured.Contains(founder) && configured.Contains(propose.Members), configured, founder, propose.Members);
+            knownNodes.Contains(founder) && knownNodes.Contains(propose.Members), knownNodes, founder, propose.Members);
         var hasFounderChanged = founder != Founder || propose.LifeOf(founder) != FounderIncarnation;
         if (hasFounderChanged) PreviousPromisedView = PromisedView;
         Epoch = propose.Epoch;
@@ -167,10 +167,10 @@ internal sealed class AcceptorState(NodeSet configured)
 
         // Start the memory when the protocol level first allows it. The store's id is an incarnation number: promises
         // up to that incarnation were made on an earlier disk, so a new store is not expected to remember them.
-        if (Level >= FeatureLevel.NewDisks) Memory ??= PromiseMemory.ForNewStore(HasNewStore ? _storeId : 0);
+        if (Level >= FeatureLevel.NewDisks) RecentPromises ??= PromiseMemory.ForNewStore(HasNewStore ? _storeId : 0);
 
         // A view without other members is not recorded, because no peer can remember it.
-        if (propose.Members.Count > 1) Memory = Memory?.With(new PromiseMark(_incarnation, Epoch));
+        if (propose.Members.Count > 1) RecentPromises = RecentPromises?.With(new PromiseMark(_incarnation, Epoch));
         Invariant.That(PreviousPromisedView.Epoch < Epoch, PreviousPromisedView.Epoch, Epoch);
         // The next proposal uses at least HighestSeenLevel, and must not be below the level that this node promised.
         Invariant.That(Level <= HighestSeenLevel, Level, HighestSeenLevel);
@@ -184,7 +184,7 @@ internal sealed class AcceptorState(NodeSet configured)
     {
         Invariant.That(HasNewStore && Epoch > 0, HasNewStore, Epoch);
         HasNewStore = false;
-        Memory = Memory?.ResetTo(new PromiseMark(_incarnation, Epoch));
+        RecentPromises = RecentPromises?.ResetTo(new PromiseMark(_incarnation, Epoch));
         Persist(effects);
     }
 
@@ -208,15 +208,15 @@ internal sealed class AcceptorState(NodeSet configured)
         Invariant.That(view.Id.Epoch <= Epoch, view.Id.Epoch, Epoch);
         MergeFrom(view.LastSeen);
         if (view.Level < FeatureLevel.NewDisks) return;
-        var hasUnrecordedIncarnation = Memory is not null && !Memory.KnowsIncarnationsOf(view, self);
+        var hasUnrecordedIncarnation = RecentPromises is not null && !RecentPromises.KnowsIncarnationsOf(view, self);
         if (hasUnrecordedIncarnation) effects.After(TimeSpan.Zero, new MemoryDue());
-        Memory = Memory?.With(view);
+        RecentPromises = RecentPromises?.With(view);
         var statusBefore = (HasNewStore, _hasMetCluster);
         var wasRolledBack = view.WentBack.Contains(self);
         if (wasRolledBack)
         {
             HasNewStore = true;
-            Memory = Memory?.ResetTo(new PromiseMark(_incarnation, Epoch));
+            RecentPromises = RecentPromises?.ResetTo(new PromiseMark(_incarnation, Epoch));
         }
 
         var hasOnlyNewcomers = view.Newcomers == view.Nodes;
@@ -227,5 +227,5 @@ internal sealed class AcceptorState(NodeSet configured)
     public void MergeFrom(IReadOnlyList<ulong> lastSeen) => IncarnationList.Merge(_lastSeen, lastSeen);
 
     public void Persist(Effects effects) =>
-        effects.Write(new PromiseRecord(Epoch, Founder, LastSeen, HasNewStore, Memory, _hasMetCluster));
+        effects.Write(new PromiseRecord(Epoch, Founder, LastSeen, HasNewStore, RecentPromises, _hasMetCluster));
 }

@@ -20,7 +20,7 @@ namespace Ocf.Nodes;
 /// The timer <c>RepeatDue</c> retransmits lost messages, and <c>LookDue</c> makes membership check its timeouts. A
 /// node's <i>group</i> is the set of nodes with which, judging by its contacts, it should be in a view.
 /// </remarks>
-internal sealed class AgreementProtocol(MembershipState state, AcceptorState promise)
+internal sealed class AgreementProtocol(MembershipState state, AcceptorState acceptor)
 {
     // The members of the proposal that this node promised last, and all nodes that it names, including remote nodes.
     private NodeSet _promisedMembers;
@@ -66,7 +66,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     /// </summary>
     public void WithdrawProposal(Effects effects)
     {
-        Invariant.That(Proposal is null || Proposal.Epoch == promise.Epoch, Proposal?.Epoch, promise.Epoch);
+        Invariant.That(Proposal is null || Proposal.Epoch == acceptor.Epoch, Proposal?.Epoch, acceptor.Epoch);
         if (Proposal is { } proposal)
             effects.Send(proposal.Propose.Members - state.Self, new Withdraw(proposal.Epoch));
         Proposal = null;
@@ -77,22 +77,22 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     {
         Invariant.That(members.Contains(state.Self), members, state.Self);
         Invariant.That(Proposal is null && !state.IsListeningOrDeparted, Proposal?.Epoch, state.Phase);
-        var level = Math.Max(promise.HighestSeenLevel, state.GetCommonLevel(members));
+        var level = Math.Max(acceptor.HighestSeenLevel, state.GetCommonLevel(members));
 
         // A proposal names the votes that it assumes by their hash. Older levels cannot change votes, and send zero.
-        var votes = level < FeatureLevel.VoteChanges
+        var votesHash = level < FeatureLevel.VoteChanges
             ? 0
             : state.Votes.GetHashToPropose(members - state.Self, state.Connectivity);
         Proposal =
-            new Proposal(new Propose(promise.NextEpoch, members, state.GetProposalIncarnations(members), level, votes));
+            new Proposal(new Propose(acceptor.NextEpoch, members, state.GetProposalIncarnations(members), level, votesHash));
         _promisedMembers = members;
         GivePromise(Proposal.Propose, state.Self, effects);
-        state.PublishBeacon(promise.Level, effects);
+        state.PublishBeacon(acceptor.Level, effects);
 
         // The founder's own Accept is a message too, so that it arrives only when its promise is on disk.
         SendAccept(NodeSet.Of(state.Self), effects);
         effects.Send(members - state.Self, Proposal.Propose);
-        effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));
+        effects.After(state.Timing.Repetition, new RepeatDue(acceptor.Epoch));
     }
 
     /// <summary>
@@ -101,35 +101,35 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     /// </summary>
     public void OnRetransmitTimer(Instant now, RepeatDue timer, Effects effects)
     {
-        Invariant.That(timer.Epoch <= promise.Epoch, timer.Epoch, promise.Epoch);
-        if (timer.Epoch != promise.Epoch || state.View?.Id == promise.PromisedView || state.IsListeningOrDeparted)
+        Invariant.That(timer.Epoch <= acceptor.Epoch, timer.Epoch, acceptor.Epoch);
+        if (timer.Epoch != acceptor.Epoch || state.View?.Id == acceptor.PromisedView || state.IsListeningOrDeparted)
             return;
         Invariant.That(state.Phase != MembershipPhase.Promised || Proposal is null, state.Phase, Proposal?.Epoch);
 
         // A founder waits for the members that have not accepted. Any other node waits for an Install, which it can get
         // from each peer whose heartbeats show the promised view.
-        var awaited =
-            Proposal is null ? state.FindPeersInView(promise.PromisedView) : Proposal.AwaitedMembers - state.Self;
+        var awaitedNodes =
+            Proposal is null ? state.FindPeersInView(acceptor.PromisedView) : Proposal.AwaitedMembers - state.Self;
         if (Proposal is not null)
         {
-            effects.Send(awaited, Proposal.Propose);
+            effects.Send(awaitedNodes, Proposal.Propose);
         }
         else
         {
-            var recipients = state.Phase == MembershipPhase.Promised ? awaited + promise.Founder : awaited;
+            var recipients = state.Phase == MembershipPhase.Promised ? awaitedNodes + acceptor.Founder : awaitedNodes;
             SendAccept(recipients, effects);
         }
 
         // Nothing is late while no node is awaited. Reporting a stall too early would be harmful: if a member's links
         // lose large packets, a reported stall can get that member fenced.
-        if (awaited.IsEmpty)
+        if (awaitedNodes.IsEmpty)
         {
             _viewLateSince = now;
         }
         else
         {
             var waitingSince = Proposal?.SentAt ?? _viewLateSince;
-            if (now - waitingSince >= state.Timing.Heartbeat) effects.Raise(new DeliveryStalled(awaited));
+            if (now - waitingSince >= state.Timing.Heartbeat) effects.Raise(new DeliveryStalled(awaitedNodes));
         }
 
         effects.After(state.Timing.Repetition, timer);
@@ -168,14 +168,14 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     {
         if (Proposal is { } proposal) return FindOverdueAcceptors(now, proposal);
 
-        if (state.Phase != MembershipPhase.Promised || promise.Founder == state.Self) return NodeSet.Empty;
+        if (state.Phase != MembershipPhase.Promised || acceptor.Founder == state.Self) return NodeSet.Empty;
 
         // Wait a heartbeat longer than the founder does, so that it gives up first and proposes again. The founder's
         // timeout grows when a lost member is back, so this node's timeout is recomputed, and may only grow too
         // (scenario a-proposer-that-waits-longer-is-not-refused).
         var timeout = state.GetAgreementTimeout(_promisedMembers) + state.Timing.Heartbeat;
         if (timeout > _installTimeout) _installTimeout = timeout;
-        return now - _promisedAt >= _installTimeout ? NodeSet.Of(promise.Founder) : NodeSet.Empty;
+        return now - _promisedAt >= _installTimeout ? NodeSet.Of(acceptor.Founder) : NodeSet.Empty;
     }
 
     /// <summary>
@@ -188,19 +188,19 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         var elapsed = now - proposal.SentAt;
         if (elapsed >= state.GetAgreementTimeout(proposal.Propose.Members)) return proposal.AwaitedMembers - state.Self;
         var members = state.View?.Nodes ?? NodeSet.Empty;
-        var newcomers = proposal.AwaitedMembers - members - state.Self;
+        var joiners = proposal.AwaitedMembers - members - state.Self;
 
         // A joiner with a slow disk gets the full timeout too, unless another joiner is ready, because it has accepted
         // or has since appeared in this node's group. The ready joiner would be fenced while it waits
         // (scenario a-newcomer-does-not-wait-for-another-with-a-stalled-disk).
-        if (newcomers.Overlaps(state.Contacts.SlowDisks))
+        if (joiners.Overlaps(state.Contacts.SlowDisks))
         {
             var readyNodes = (proposal.Propose.Members | state.Contacts.FindOwnGroup(out _)) - proposal.AwaitedMembers;
-            var isAnotherNewcomerWaiting = !members.Contains(readyNodes);
-            if (!isAnotherNewcomerWaiting) newcomers -= state.Contacts.SlowDisks;
+            var isAnotherJoinerWaiting = !members.Contains(readyNodes);
+            if (!isAnotherJoinerWaiting) joiners -= state.Contacts.SlowDisks;
         }
 
-        return elapsed >= state.Timing.Consensus ? newcomers : NodeSet.Empty;
+        return elapsed >= state.Timing.Consensus ? joiners : NodeSet.Empty;
     }
 
     /// <summary>Ignores or rejects another node's proposal, or persists a promise and accepts it.</summary>
@@ -213,8 +213,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         // will retry soon.
         if (!state.Votes.CanAccept(propose) || !state.EligibleNodes.Contains(propose.GetNodesWithRemotes())) return;
         Invariant.That(from != state.Self, from, state.Self);
-        promise.ObserveEpoch(propose.Epoch);
-        if (promise.IsPromisedTo(propose, from) && state.Phase == MembershipPhase.Promised)
+        acceptor.ObserveEpoch(propose.Epoch);
+        if (acceptor.IsPromisedTo(propose, from) && state.Phase == MembershipPhase.Promised)
         {
             // This is a retransmission, so the first Accept may have been lost.
             SendAccept(NodeSet.Of(from), effects);
@@ -233,11 +233,11 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
             return;
         // Wait until this node is in contact with every node that the view would add, because the links would drop its
         // messages to them. The proposer will retry soon.
-        var newcomers = propose.Members - (state.View?.Nodes ?? NodeSet.Empty) - state.Self;
-        if (state.Connectivity is { } connectivity && !connectivity.Reachable.Contains(newcomers)) return;
-        if (propose.Epoch <= promise.Epoch)
+        var joiners = propose.Members - (state.View?.Nodes ?? NodeSet.Empty) - state.Self;
+        if (state.Connectivity is { } connectivity && !connectivity.Reachable.Contains(joiners)) return;
+        if (propose.Epoch <= acceptor.Epoch)
         {
-            effects.Send(from, new Reject(propose.Epoch, promise.Epoch));
+            effects.Send(from, new Reject(propose.Epoch, acceptor.Epoch));
             return;
         }
 
@@ -247,15 +247,15 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         Proposal = null;
         GivePromise(propose, from, effects);
         // Otherwise a retransmission of this proposal would be rejected.
-        Invariant.That(promise.IsPromisedTo(propose, from), propose.Epoch, from, promise.Epoch, promise.Founder);
-        state.PublishBeacon(promise.Level, effects);
+        Invariant.That(acceptor.IsPromisedTo(propose, from), propose.Epoch, from, acceptor.Epoch, acceptor.Founder);
+        state.PublishBeacon(acceptor.Level, effects);
         state.Phase = MembershipPhase.Promised;
         _promisedMembers = propose.Members;
         _promisedAt = now;
         _viewLateSince = now;
         _installTimeout = state.GetAgreementTimeout(propose.Members) + state.Timing.Heartbeat;
         SendAccept(NodeSet.Of(from), effects);
-        effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));
+        effects.After(state.Timing.Repetition, new RepeatDue(acceptor.Epoch));
         effects.After(_installTimeout, LookDue.Instance);
     }
 
@@ -277,7 +277,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         {
             // The sender waits for a view that this node no longer proposes. Release it, unless that view is on its
             // way.
-            var isInstalling = state.Phase == MembershipPhase.Promised && accept.Epoch == promise.Epoch;
+            var isInstalling = state.Phase == MembershipPhase.Promised && accept.Epoch == acceptor.Epoch;
             if (!isInstalling) effects.Send(from, new Withdraw(accept.Epoch));
             return false;
         }
@@ -296,7 +296,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         if (accept.Level > proposal.Propose.Level)
         {
             // The node promised a higher level to a proposer that is gone. All members must promise the view's level.
-            if (state.SupportedLevels.Contains(accept.Level)) promise.ObserveLevel(accept.Level);
+            if (state.SupportedLevels.Contains(accept.Level)) acceptor.ObserveLevel(accept.Level);
             WithdrawProposal(effects);
             return true;
         }
@@ -332,8 +332,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     /// </summary>
     public void OnAcceptDelayed(Accept accept, NodeSet to, Effects effects)
     {
-        Invariant.That(accept.Epoch <= promise.Epoch, accept.Epoch, promise.Epoch);
-        if (accept.Epoch != promise.Epoch || accept.Epoch == _lastDelayedEpoch) return; // Handle only one per epoch.
+        Invariant.That(accept.Epoch <= acceptor.Epoch, accept.Epoch, acceptor.Epoch);
+        if (accept.Epoch != acceptor.Epoch || accept.Epoch == _lastDelayedEpoch) return; // Handle only one per epoch.
         _lastDelayedEpoch = accept.Epoch;
         if (state.Phase == MembershipPhase.Promised || Proposal is not null) effects.Send(to, CreateAccept());
         effects.Raise(new AgreementHeldUp());
@@ -349,7 +349,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         if (Proposal is not { } proposal || reject.Epoch != proposal.Epoch) return false;
         if (!proposal.Propose.Members.Contains(from)) return false;
         Invariant.That(state.Phase == MembershipPhase.Stable, state.Phase);
-        promise.ObserveEpoch(reject.Promised);
+        acceptor.ObserveEpoch(reject.Promised);
         WithdrawProposal(effects);
         var isFirstRejection = _rejectionCount == 0;
         _rejectionCount++;
@@ -362,7 +362,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     /// <summary>Stops waiting for the promised view if its founder has given it up.</summary>
     public bool OnWithdraw(NodeId from, Withdraw withdraw)
     {
-        if (state.Phase != MembershipPhase.Promised || withdraw.Epoch != promise.Epoch || from != promise.Founder)
+        if (state.Phase != MembershipPhase.Promised || withdraw.Epoch != acceptor.Epoch || from != acceptor.Founder)
             return false;
         Invariant.That(Proposal is null, Proposal?.Epoch);
         state.Phase = MembershipPhase.Stable;
@@ -372,10 +372,10 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     /// <summary>Whether a view has the id of the promised view but differs from what was proposed.</summary>
     public bool ContradictsPromise(View view)
     {
-        var isPendingView = view.Id == promise.PromisedView && view.Id != state.View?.Id;
+        var isPendingView = view.Id == acceptor.PromisedView && view.Id != state.View?.Id;
         if (!isPendingView || view.IncarnationOf(state.Self) != state.Incarnation) return false;
         var proposedRemotes = _promisedNodesWithRemotes - _promisedMembers;
-        return view.Nodes != _promisedMembers || view.Level != promise.Level || !proposedRemotes.Contains(view.Remotes);
+        return view.Nodes != _promisedMembers || view.Level != acceptor.Level || !proposedRemotes.Contains(view.Remotes);
     }
 
     /// <summary>
@@ -385,11 +385,11 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     public bool OnInstall(View view, Effects effects)
     {
         if (state.IsListeningOrDeparted || view.Id == state.View?.Id) return false;
-        if (view.Id != promise.PromisedView) return false;
+        if (view.Id != acceptor.PromisedView) return false;
         if (view.IncarnationOf(state.Self) != state.Incarnation) return false;
         if (!state.EligibleMembers.Contains(view.Nodes) || !state.EligibleNodes.Contains(view.Remotes)) return false;
         state.InstallView(view);
-        promise.MergeFrom(view, state.Self, effects);
+        acceptor.MergeFrom(view, state.Self, effects);
         state.Pair.OnInstalled(view, effects);
         ReportIncarnations(view.LastSeen, effects);
         Invariant.That(Proposal is null, Proposal?.Epoch);
@@ -402,7 +402,7 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
             effects.Raise(new VotesChanged(votes));
         }
 
-        state.PublishBeacon(promise.Level, effects);
+        state.PublishBeacon(acceptor.Level, effects);
         effects.Raise(new ViewInstalled(view));
         return true;
     }
@@ -415,23 +415,23 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     private bool TryComplete(Instant now, Proposal proposal, Effects effects)
     {
         Invariant.That(
-            proposal.Epoch == promise.Epoch && promise.Founder == state.Self,
-            proposal.Epoch, promise.Epoch, promise.Founder, state.Self);
+            proposal.Epoch == acceptor.Epoch && acceptor.Founder == state.Self,
+            proposal.Epoch, acceptor.Epoch, acceptor.Founder, state.Self);
         var contacts = state.Contacts;
 
         // The oldest member of a view coordinates, so the view lists poor coordinators as its youngest members: those
         // with a slow disk, a bad link or a broken link, and those that have asked to hand over coordination.
-        var demoted = contacts.UnfitToLead | (contacts.MembersWithPendingBreaks - state.Self) | state.DemotedNodes;
-        demoted |= state.Complaints.DemotedNodes;
+        var poorCoordinators = contacts.UnfitToLead | (contacts.MembersWithPendingBreaks - state.Self) | state.DemotedNodes;
+        poorCoordinators |= state.Complaints.DemotedNodes;
         var quorateView = state.Electorates.HasWonQuorum ? state.View : null;
-        var view = proposal.BuildView(state.Self, demoted, state.Electorates.PromisedConfiguration, quorateView);
+        var view = proposal.BuildView(state.Self, poorCoordinators, state.Electorates.PromisedConfiguration, quorateView);
 
         // An answer may show that a member once had a higher incarnation (LastLifeOf) than its present one. Liveness
         // must reject such a member, but does not know the higher number yet. So pass that number to liveness, and
         // propose again after a heartbeat.
         if (view.Members.Any(member => member.Incarnation < view.LastLifeOf(member.Node)))
         {
-            promise.MergeFrom(view.LastSeen);
+            acceptor.MergeFrom(view.LastSeen);
             ReportIncarnations(view.LastSeen, effects);
             WithdrawProposal(effects);
             _nextProposalAt = now + state.Timing.Heartbeat;
@@ -440,17 +440,17 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
         }
 
         // If all nodes that matter support a newer protocol level, propose again at that level.
-        var speaksNewerLevel = view.Level < state.SupportedLevels.Newest;
-        var level = speaksNewerLevel ? state.GetCommonLevel(view.Nodes, FindNeverJoinedNodes(view)) : view.Level;
-        if (speaksNewerLevel && level > view.Level)
+        var supportsNewerLevel = view.Level < state.SupportedLevels.Newest;
+        var level = supportsNewerLevel ? state.GetCommonLevel(view.Nodes, FindNeverJoinedNodes(view)) : view.Level;
+        if (supportsNewerLevel && level > view.Level)
         {
-            promise.ObserveLevel(level);
+            acceptor.ObserveLevel(level);
             WithdrawProposal(effects);
             return false;
         }
 
         // The level in force must be persisted, so that it survives each member's crash.
-        Invariant.That(view.Level == promise.Level, view.Level, promise.Level);
+        Invariant.That(view.Level == acceptor.Level, view.Level, acceptor.Level);
         Proposal = null;
         state.Phase = MembershipPhase.Promised;
         // Install through a message on this node too, because a message waits until the promise is on disk. A founder
@@ -489,16 +489,16 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     private void GivePromise(Propose propose, NodeId founder, Effects effects)
     {
         _promisedNodesWithRemotes = propose.GetNodesWithRemotes();
-        promise.RecordPromise(propose, founder, effects);
+        acceptor.RecordPromise(propose, founder, effects);
         var votes = state.Votes.RecordPromise(propose);
-        state.Pair.OnPromised(votes, promise.Level, effects);
-        state.Electorates.OnPromised(promise.PromisedView, propose.Members, votes, promise.Level);
+        state.Pair.OnPromised(votes, acceptor.Level, effects);
+        state.Electorates.OnPromised(acceptor.PromisedView, propose.Members, votes, acceptor.Level);
     }
 
     private void SendAccept(NodeSet to, Effects effects)
     {
         Invariant.That(
-            promise.Epoch > 0 && state.EligibleMembers.Contains(to), promise.Epoch, state.EligibleMembers, to);
+            acceptor.Epoch > 0 && state.EligibleMembers.Contains(to), acceptor.Epoch, state.EligibleMembers, to);
         // If the disk holds the message back for longer than a heartbeat, OnAcceptDelayed is called instead.
         if (!to.IsEmpty) effects.Send(to, CreateAccept(), staleAfter: state.Timing.Heartbeat);
     }
@@ -507,12 +507,12 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState pro
     {
         // The epoch in which this node became a member; zero without a view.
         var joinedEpoch = state.View?.BornOf(state.Self) ?? 0;
-        Invariant.That(joinedEpoch <= promise.Epoch, joinedEpoch, promise.Epoch);
+        Invariant.That(joinedEpoch <= acceptor.Epoch, joinedEpoch, acceptor.Epoch);
         return new Accept(
-            promise.Epoch, state.Incarnation, joinedEpoch, state.Beacon, promise.LastSeen, promise.HasNewStore,
-            promise.Level,
-            promise.PreviousPromisedView.Packed, state.Pair.RequiredNodes, state.Electorates.Report, promise.Memory,
-            promise.MustNotFoundCluster && promise.Level >= FeatureLevel.Identity, state.Pair.LastPairView,
+            acceptor.Epoch, state.Incarnation, joinedEpoch, state.Beacon, acceptor.LastSeen, acceptor.HasNewStore,
+            acceptor.Level,
+            acceptor.PreviousPromisedView.Packed, state.Pair.RequiredNodes, state.Electorates.Report, acceptor.RecentPromises,
+            acceptor.MustNotFoundCluster && acceptor.Level >= FeatureLevel.Identity, state.Pair.LastPairView,
             state.Pair.PairEndedAfterView);
     }
 }

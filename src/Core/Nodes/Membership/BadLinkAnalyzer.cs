@@ -15,7 +15,7 @@ namespace Ocf.Nodes;
 internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet heardNodes, VoteCounter votes)
 {
     /// <summary>The ends of all bad links. Usually empty, in which case no pair of nodes needs to be checked.</summary>
-    public NodeSet AffectedNodes { get; } = FindAffectedNodes(connectivity);
+    public NodeSet BadLinkEnds { get; } = FindBadLinkEnds(connectivity);
 
     /// <summary>
     /// Returns the nodes that have bad links to more than one peer, if the remaining nodes have a majority. This also
@@ -27,7 +27,7 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         Invariant.That(heardNodes.Contains(members), heardNodes, members);
         var peers = members.IsEmpty ? heardNodes : members;
         var lossy = NodeSet.Empty;
-        foreach (var node in heardNodes & AffectedNodes)
+        foreach (var node in heardNodes & BadLinkEnds)
         {
             var badPeers = connectivity.BadLinksOf(node, peers, peers & connectivity.Reachable);
             if (badPeers.Count > 1) lossy += node;
@@ -57,7 +57,7 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
     {
         Invariant.That(view.Contains(connectivity.Self), view, connectivity.Self);
         var members = view.Nodes;
-        if (AffectedNodes.IsEmpty || !votes.HasOutrightQuorum(members)) return NodeSet.Empty;
+        if (BadLinkEnds.IsEmpty || !votes.HasOutrightQuorum(members)) return NodeSet.Empty;
         // InSameLifeAs returns the members that still run the incarnation with which they joined the view. The others
         // are disregarded, because a new incarnation does not hear its peers yet
         // (scenario a-restarted-member-is-no-witness-against-a-well-node).
@@ -108,8 +108,8 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         var blamed = FindLossyNodes(NodeSet.Empty); // The empty set stands for all heard nodes, joiners included.
 
         // The joiners' links help only if they clear at least one suspect, and blame no other node.
-        var narrowsSuspects = suspects.Contains(blamed) && suspects != blamed;
-        if (!narrowsSuspects) return NodeSet.Empty;
+        var reducesSuspects = suspects.Contains(blamed) && suspects != blamed;
+        if (!reducesSuspects) return NodeSet.Empty;
         var rest = connectivity.Reachable - blamed;
         foreach (var node in rest)
             if (!connectivity.BadLinksOf(node, rest, rest).IsEmpty)
@@ -117,7 +117,7 @@ internal readonly struct BadLinkAnalyzer(Connectivity connectivity, NodeSet hear
         return rest.Overlaps(members) && votes.HasOutrightQuorum(rest) ? blamed : NodeSet.Empty;
     }
 
-    private static NodeSet FindAffectedNodes(Connectivity connectivity)
+    private static NodeSet FindBadLinkEnds(Connectivity connectivity)
     {
         Invariant.That(connectivity.Said.Length <= NodeSet.Capacity, connectivity.Said.Length);
         var ends = NodeSet.Empty;

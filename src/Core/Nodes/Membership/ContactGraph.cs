@@ -28,7 +28,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     private NodeSet[] _contactsOf = new NodeSet[configuration.AllNodes.IndexLimit];
 
     // Orders the nodes by their right to lead, and knows which view each is in.
-    private readonly LeaderRanking _precedence = new(configuration.AllNodes);
+    private readonly LeaderRanking _ranking = new(configuration.AllNodes);
     private VoteCounter _votes = new(new Votes(configuration.Nodes), ZoneTree.GetZoneNodeSets(configuration.Nodes));
     private readonly BrokenLinkTracker _brokenLinks = new();
 
@@ -48,7 +48,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     private NodeSet _newDisks;
 
     // The nodes that only others hear. Used by IsPreferred, and empty if some view may have quorum.
-    private NodeSet _heardIndirectly;
+    private NodeSet _indirectlyHeardNodes;
 
     // The ends of bad links. Used by IsPreferred, and empty if some view may have quorum.
     private NodeSet _withBadLinks;
@@ -63,10 +63,10 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     private bool _isExcluded;
 
     // Since when a majority has been in a newer view without this node; null while that is not so.
-    private Instant? _replacedAt;
+    private Instant? _supersededSince;
 
     // The nodes that are left out first if one of their links is broken.
-    private NodeSet _lossy;
+    private NodeSet _lossyNodes;
 
     /// <summary>
     /// The heard nodes that are known to be in a view with quorum, which need not be this node's view. Empty if no such
@@ -126,16 +126,16 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         SlowDisks = view?.Level >= FeatureLevel.BadLinks ? connectivity.SlowDisks : NodeSet.Empty;
         RankNodes(now, connectivity, view, effects);
         var mayHaveQuorum = !QuorateMembers.IsEmpty || HasOutrightQuorum(view?.Nodes ?? NodeSet.Empty);
-        _heardIndirectly = mayHaveQuorum ? NodeSet.Empty : _candidates - connectivity.Hears - self;
+        _indirectlyHeardNodes = mayHaveQuorum ? NodeSet.Empty : _candidates - connectivity.Hears - self;
         _hasEarlierRelease = HasCandidateWithEarlierRelease(connectivity);
-        var links = new BadLinkAnalyzer(connectivity, _heardNodes, _votes);
-        _withBadLinks = mayHaveQuorum ? NodeSet.Empty : links.AffectedNodes;
+        var badLinkAnalyzer = new BadLinkAnalyzer(connectivity, _heardNodes, _votes);
+        _withBadLinks = mayHaveQuorum ? NodeSet.Empty : badLinkAnalyzer.BadLinkEnds;
 
         // Exclude nodes for bad links, unless another view has the quorum. The members of that view decide then.
         var excluded = NodeSet.Empty;
         var isQuorumElsewhere = !QuorateMembers.IsEmpty && !QuorateMembers.Contains(self);
         if (view is { Level: >= FeatureLevel.BadLinks } && !isQuorumElsewhere)
-            excluded = links.FindNodesToExclude(view, hasLostContact);
+            excluded = badLinkAnalyzer.FindNodesToExclude(view, hasLostContact);
 
         // Ignore the refusals of a non-member with a stalled disk, because it cannot withdraw them
         // (scenario a-deposed-coordinator-keeps-no-node-out).
@@ -152,9 +152,9 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
 
         // InSameLifeAs returns the members that have not restarted since the view was installed.
         if (view is not null) UpdateBrokenLinks(now, connectivity, view, effects);
-        _lossy = view?.Level >= FeatureLevel.BadLinks
+        _lossyNodes = view?.Level >= FeatureLevel.BadLinks
             ? LossySelector.SelectNodesToDrop(
-                now, links, QuorateMembers, view.InSameLifeAs(connectivity), configuration.Timing.Token)
+                now, badLinkAnalyzer, QuorateMembers, view.InSameLifeAs(connectivity), configuration.Timing.Token)
             : NodeSet.Empty;
         _losingLargePackets = FindMembersLosingLargePackets(connectivity);
         LeaveOutSlowDisks();
@@ -165,12 +165,12 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     private void RankNodes(Instant now, Connectivity connectivity, View? view, Effects effects)
     {
         var isViewRecent = TrackViewAge(now, view, effects);
-        _precedence.Update(_candidates, connectivity, view, isViewRecent, SlowDisks, GetRankingVotes(view));
+        _ranking.Update(_candidates, connectivity, view, isViewRecent, SlowDisks, GetRankingVotes(view));
 
         // The ranking counts only the configured votes, but this node's own view may have quorum by its electorates.
-        var ownViewMembers = _precedence.GetNodesInSameView(self);
-        var hasQuorumByElectorates = _votes.Quorum is not null && HasOutrightQuorum(ownViewMembers);
-        QuorateMembers = hasQuorumByElectorates ? ownViewMembers : _precedence.MajorityMembers;
+        var ownViewMembers = _ranking.GetNodesInSameView(self);
+        var hasQuorumByElectorates = _votes.QuorumRules is not null && HasOutrightQuorum(ownViewMembers);
+        QuorateMembers = hasQuorumByElectorates ? ownViewMembers : _ranking.MajorityMembers;
     }
 
     private bool HasCandidateWithEarlierRelease(Connectivity connectivity)
@@ -188,10 +188,10 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// <summary>Returns the lossy members that lose large packets, or none if no other member can coordinate.</summary>
     private NodeSet FindMembersLosingLargePackets(Connectivity connectivity)
     {
-        var fitMembers = QuorateMembers - _lossy - SlowDisks;
+        var fitMembers = QuorateMembers - _lossyNodes - SlowDisks;
         var hasSuccessor = MembersWithPendingBreaks.IsEmpty && !fitMembers.IsEmpty;
-        if (!hasSuccessor || _lossy.IsEmpty) return NodeSet.Empty;
-        return _lossy & connectivity.NarrowAmong(QuorateMembers);
+        if (!hasSuccessor || _lossyNodes.IsEmpty) return NodeSet.Empty;
+        return _lossyNodes & connectivity.NarrowAmong(QuorateMembers);
     }
 
     /// <summary>Computes each node's contacts: the nodes that it hears and that hear it.</summary>
@@ -262,13 +262,13 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         Invariant.That(_candidates.Contains(group), _candidates, group);
         if (_hasEarlierRelease) return group.Lowest;
         var oldest = FindHighestRanked(group);
-        var connected = group & (_precedence.GetNodesInSameView(oldest) - MembersWithPendingBreaks);
+        var connected = group & (_ranking.GetNodesInSameView(oldest) - MembersWithPendingBreaks);
 
         // Of the two ends of a broken link, the older would normally lead. But if the older end is lossy, the younger
         // end may not know that, and would wait for the older one instead of proposing. So neither end is chosen
         // (scenario the-end-of-a-cut-that-stays-need-not-know-why). The exception is this node itself: it does know
         // which end is lossy, and the others may be waiting for it (scenario the-end-of-a-cut-that-knows-why-leads).
-        if (_brokenLinks.IsOverdue && _lossy.Contains(FindHighestRanked(_brokenLinks.ExpiredEnds)))
+        if (_brokenLinks.IsOverdue && _lossyNodes.Contains(FindHighestRanked(_brokenLinks.ExpiredEnds)))
             connected -= _brokenLinks.ExpiredEnds - self;
         return connected.IsEmpty ? oldest : FindHighestRanked(connected);
     }
@@ -294,7 +294,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     {
         var leader = group.Lowest;
         foreach (var node in group)
-            if (_precedence.RanksBefore(node, leader))
+            if (_ranking.RanksBefore(node, leader))
                 leader = node;
         return leader;
     }
@@ -326,16 +326,16 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         // This node's view has the votes for quorum, but the members with quorum are in a newer view.
         var isSuperseded =
             view is { Level: >= FeatureLevel.BadLinks } && !QuorateMembers.IsEmpty && HasOutrightQuorum(view.Nodes)
-            && _precedence.ViewOf(QuorateMembers.Lowest).CompareTo(view.Id) > 0;
+            && _ranking.ViewOf(QuorateMembers.Lowest).CompareTo(view.Id) > 0;
         if (!isSuperseded)
         {
-            _replacedAt = null;
+            _supersededSince = null;
             return false;
         }
 
-        if (_replacedAt is null) effects.After(configuration.Timing.Token, LookDue.Instance);
-        _replacedAt ??= now;
-        return now - _replacedAt.Value >= configuration.Timing.Token;
+        if (_supersededSince is null) effects.After(configuration.Timing.Token, LookDue.Instance);
+        _supersededSince ??= now;
+        return now - _supersededSince.Value >= configuration.Timing.Token;
     }
 
     /// <summary>
@@ -365,9 +365,9 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// <param name="winners">The members of the view, once it is known to have quorum; otherwise null.</param>
     public bool UseVotes(ViewQuorum? quorum, NodeSet? winners)
     {
-        var before = (_votes.Quorum, _votes.QuorateMembers);
-        _votes = _votes with { Quorum = quorum?.Ruling.IsLost == false ? quorum : null, QuorateMembers = winners };
-        return before != (_votes.Quorum, _votes.QuorateMembers);
+        var before = (_votes.QuorumRules, _votes.QuorateMembers);
+        _votes = _votes with { QuorumRules = quorum?.Ruling.IsLost == false ? quorum : null, QuorateMembers = winners };
+        return before != (_votes.QuorumRules, _votes.QuorateMembers);
     }
 
     /// <summary>Whether these nodes have quorum without having to win a tie.</summary>
@@ -400,7 +400,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
         {
             var best = candidates.Lowest;
             var bestScore = -1L;
-            var nonLossy = candidates - _lossy;
+            var nonLossy = candidates - _lossyNodes;
             foreach (var node in nonLossy.IsEmpty ? candidates : nonLossy)
             {
                 // Score the group that the node and its contacts would form. The chance of quorum counts first, then
@@ -438,10 +438,10 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// </remarks>
     private bool IsPreferred(NodeId node, NodeId other)
     {
-        if (_heardIndirectly.Contains(node) != _heardIndirectly.Contains(other))
-            return _heardIndirectly.Contains(other);
+        if (_indirectlyHeardNodes.Contains(node) != _indirectlyHeardNodes.Contains(other))
+            return _indirectlyHeardNodes.Contains(other);
         if (_withBadLinks.Contains(node) != _withBadLinks.Contains(other)) return _withBadLinks.Contains(other);
-        return _precedence.RanksBefore(node, other);
+        return _ranking.RanksBefore(node, other);
     }
 
     private bool AreAllInContact(NodeSet nodes)
@@ -460,7 +460,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     {
         var members = NodeSet.Empty;
         foreach (var node in _candidates & view.Nodes)
-            if (_precedence.ViewOf(node) == view.Id)
+            if (_ranking.ViewOf(node) == view.Id)
                 members += node;
         _brokenLinks.Update(now, connectivity, members, _contactsOf, configuration.Timing, effects);
         HasSilentMember = !_heardNodes.Contains(view.Nodes);
@@ -489,7 +489,7 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
                 if (peer != self && IsRefusalObsolete(connectivity, peer, node)) continue;
 
                 // The refusal of a peer with a higher rank weighs as much as the refusals of all peers together.
-                refusalWeight += _precedence.RanksBefore(peer, node) ? peers.Count : 1;
+                refusalWeight += _ranking.RanksBefore(peer, node) ? peers.Count : 1;
             }
 
             if (refusalWeight > 0 && 2 * refusalWeight >= peers.Count) refused += node;
@@ -505,6 +505,6 @@ internal sealed class ContactGraph(NodeId self, ClusterConfiguration configurati
     /// (scenario a-healed-node-does-not-depose-the-leader).
     /// </summary>
     private bool IsRefusalObsolete(Connectivity connectivity, NodeId peer, NodeId node) =>
-        _precedence.GetNodesInSameView(peer).Contains(node)
-        && ViewId.FromPacked(connectivity.Said[peer.Index].Beacon) != _precedence.ViewOf(peer);
+        _ranking.GetNodesInSameView(peer).Contains(node)
+        && ViewId.FromPacked(connectivity.Said[peer.Index].Beacon) != _ranking.ViewOf(peer);
 }

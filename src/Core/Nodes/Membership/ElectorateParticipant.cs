@@ -18,7 +18,7 @@ namespace Ocf.Nodes;
 /// </list>
 /// A handover is an attempt by which leaving members pass the deciding vote to those that stay (the heirs).
 /// </remarks>
-internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration configuration)
+internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration promisedConfiguration)
 {
     // The persisted electorates; null if this node has stored none in the current generation.
     private ElectorateRecord? _stored;
@@ -36,7 +36,7 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     private ElectorateProposer? _proposer;
 
     // The last VoterReady sent to the coordinator in this view; null until the log has caught up in this view.
-    private VoterReady? _lastReady;
+    private VoterReady? _lastSentReady;
 
     // The witness that this node reaches. Its identity is zero while there is none.
     private WitnessSeen _witness = new(0);
@@ -69,7 +69,7 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     public bool NeedsNewView { get; private set; }
 
     /// <summary>The configuration with the votes of the promised view.</summary>
-    public ClusterConfiguration PromisedConfiguration => configuration;
+    public ClusterConfiguration PromisedConfiguration => promisedConfiguration;
 
     private ElectorateHistory History => _stored?.History ?? ElectorateHistory.Initial;
 
@@ -82,11 +82,11 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
         _stored = started.Records.OfType<ElectorateRecord>().SingleOrDefault(each => each.Generation == _generation);
     }
 
-    public void OnPromised(ViewId view, NodeSet members, ClusterConfiguration votes, int level)
+    public void OnPromised(ViewId view, NodeSet members, ClusterConfiguration configurationWithVotes, int level)
     {
         _promisedView = view;
         _promisedMembers = members;
-        configuration = votes;
+        promisedConfiguration = configurationWithVotes;
         _promisedLevel = level;
     }
 
@@ -96,18 +96,18 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     /// </summary>
     public bool IsOutdatedBy(ClusterConfiguration latest)
     {
-        if (ReferenceEquals(latest, configuration) || VoteChange.IsBetween(latest, configuration)) return false;
-        if (!Electorate.IsNeededBy(latest) && !Electorate.IsNeededBy(configuration)) return false;
+        if (ReferenceEquals(latest, promisedConfiguration) || VoteChange.IsBetween(latest, promisedConfiguration)) return false;
+        if (!Electorate.IsNeededBy(latest) && !Electorate.IsNeededBy(promisedConfiguration)) return false;
         var latestElectorate = Electorate.FromConfiguration(latest, _promisedMembers);
-        var promisedElectorate = Electorate.FromConfiguration(configuration, _promisedMembers);
+        var promisedElectorate = Electorate.FromConfiguration(promisedConfiguration, _promisedMembers);
         return latestElectorate != promisedElectorate;
     }
 
     public void OnInstalled(View view)
     {
         _view = view;
-        Quorum = ViewQuorum.ForView(view, configuration);
-        _lastReady = null;
+        Quorum = ViewQuorum.ForView(view, promisedConfiguration);
+        _lastSentReady = null;
         NeedsNewView = false;
         _proposer = Quorum is not null && view.Coordinator == self ? new ElectorateProposer(view) : null;
 
@@ -143,22 +143,22 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
             case ShrinkDue due when due.View == _view?.Id:
                 _proposer?.OnShrinkDue();
                 break;
-            case ElectorateProposed proposed when proposed.View == _lastReady?.View:
+            case ElectorateProposed proposed when proposed.View == _lastSentReady?.View:
                 OnProposed(proposed, effects);
                 break;
-            case ElectorateCommitted done when done.View == _view?.Id && done.Attempt == _lastReady?.Attempt:
+            case ElectorateCommitted done when done.View == _view?.Id && done.Attempt == _lastSentReady?.Attempt:
                 OnCommitted(_view, done, effects);
                 break;
         }
 
         _proposer?.ReportWitnessReachability(History.Newest.Identity, effects);
-        if (Quorum is not null) _proposer?.ProposeNextIfNeeded(Quorum, History, configuration, effects);
+        if (Quorum is not null) _proposer?.ProposeNextIfNeeded(Quorum, History, promisedConfiguration, effects);
     }
 
     private void OnWitnessSeen(WitnessSeen seen, Effects effects)
     {
         _witness = seen;
-        if (_lastReady is not null) SendReady(_lastReady.Attempt, effects);
+        if (_lastSentReady is not null) SendReady(_lastSentReady.Attempt, effects);
     }
 
     /// <summary>
@@ -167,7 +167,7 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     /// </summary>
     public void OnQuorumConfirmed(Effects effects)
     {
-        var hasCaughtUp = _lastReady is not null;
+        var hasCaughtUp = _lastSentReady is not null;
         if (_view?.Electorates is { } electorates && !hasCaughtUp)
             Store(electorates.History, CaughtUpView, effects);
     }
@@ -178,12 +178,12 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     /// </summary>
     public void OnCaughtUp(Effects effects)
     {
-        Invariant.That(_view?.Electorates is not null && _lastReady is null, _view, _lastReady is null);
+        Invariant.That(_view?.Electorates is not null && _lastSentReady is null, _view, _lastSentReady is null);
         HasWonQuorum = true;
         Store(_view.Electorates.History, _view.Id, effects);
         if (Quorum is null) return;
         SendReady(attempt: 0, effects);
-        if (_proposer is not null && configuration.Quorum.LastManStanding is { } options)
+        if (_proposer is not null && promisedConfiguration.Quorum.LastManStanding is { } options)
             effects.After(options.Window, new ShrinkDue(_view.Id));
     }
 
@@ -226,8 +226,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration co
     private void SendReady(uint attempt, Effects effects)
     {
         Invariant.That(_view is not null);
-        _lastReady = new VoterReady(_view.Id, attempt, _witness.Identity, _witness.IsDegraded, _witness.Address);
-        effects.Send(_view.Coordinator, _lastReady);
+        _lastSentReady = new VoterReady(_view.Id, attempt, _witness.Identity, _witness.IsDegraded, _witness.Address);
+        effects.Send(_view.Coordinator, _lastSentReady);
     }
 
     private void Store(ElectorateHistory history, ViewId caughtUpView, Effects effects)

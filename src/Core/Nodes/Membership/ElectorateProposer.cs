@@ -34,7 +34,7 @@ internal sealed class ElectorateProposer(View view)
     private NodeSet _unconfirmedHeirs;
 
     // If the current attempt is a handover: the attempt, and the leaving members, which get it only after the heirs.
-    private (ElectorateProposed Attempt, NodeSet To)? _withheldHandover;
+    private (ElectorateProposed Attempt, NodeSet To)? _pendingHandover;
 
     // The number of the last attempt. Zero before the first, when members report only that they have caught up.
     private uint _attemptNumber;
@@ -51,7 +51,7 @@ internal sealed class ElectorateProposer(View view)
         _awaitedMembers -= from;
 
         // If only the leaving members are still awaited, all heirs have stored the handover. Send it to the rest now.
-        if (_withheldHandover is var (attempt, leaving) && !leaving.IsEmpty && _awaitedMembers == leaving)
+        if (_pendingHandover is var (attempt, leaving) && !leaving.IsEmpty && _awaitedMembers == leaving)
             effects.Send(leaving, attempt);
         if (_awaitedMembers.IsEmpty && _isAttemptInProgress)
             effects.Send(view.Nodes, new ElectorateCommitted(view.Id, _attemptNumber));
@@ -113,7 +113,7 @@ internal sealed class ElectorateProposer(View view)
         var isHandover = next.HandedOverIn == view.Id.Packed;
         _unconfirmedHeirs = isHandover ? _heirs : NodeSet.Empty;
         var sendsToHeirsFirst = !_unconfirmedHeirs.IsEmpty;
-        _withheldHandover = sendsToHeirsFirst ? (attempt, view.Nodes - _heirs) : null;
+        _pendingHandover = sendsToHeirsFirst ? (attempt, view.Nodes - _heirs) : null;
         effects.Send(sendsToHeirsFirst ? _heirs : view.Nodes, attempt);
     }
 
@@ -131,26 +131,26 @@ internal sealed class ElectorateProposer(View view)
     /// witness. If no member reaches all quorum disks, the disks that some member reaches are enrolled instead. But if
     /// those are all enrolled already, the identity is kept, so that a failed disk counts again as soon as it returns.
     /// </summary>
-    private Electorate WithWitnessIdentity(Electorate target, Electorate newest)
+    private Electorate WithWitnessIdentity(Electorate target, Electorate newestElectorate)
     {
         // Use the reports of members that reach a witness. Degraded ones count only if there are no others.
         var witnessReports = _reports.OfType<VoterReady>().Where(report => report.Identity != 0).ToArray();
         if (witnessReports.Any(report => !report.IsDegraded))
             witnessReports = [.. witnessReports.Where(report => !report.IsDegraded)];
-        if (witnessReports is not [var first, ..]) return target;
+        if (witnessReports is not [var firstReport, ..]) return target;
 
         // Enrol nothing (zero) unless all reports agree. Members that reach different witnesses would otherwise enrol
         // them alternately.
-        var identity = witnessReports.All(report => report.Identity == first.Identity) ? first.Identity : 0;
-        if (first.IsDegraded)
+        var identity = witnessReports.All(report => report.Identity == firstReport.Identity) ? firstReport.Identity : 0;
+        if (firstReport.IsDegraded)
         {
-            var tags = witnessReports.SelectMany(report => DiskTags.Unpack(report.Identity)).ToArray();
-            var enrolledTags = DiskTags.Unpack(newest.Identity);
-            var areAllEnrolled = tags.All(enrolledTags.Contains);
-            identity = areAllEnrolled ? newest.Identity : DiskTags.Pack(tags);
+            var reachedTags = witnessReports.SelectMany(report => DiskTags.Unpack(report.Identity)).ToArray();
+            var enrolledTags = DiskTags.Unpack(newestElectorate.Identity);
+            var areAllEnrolled = reachedTags.All(enrolledTags.Contains);
+            identity = areAllEnrolled ? newestElectorate.Identity : DiskTags.Pack(reachedTags);
         }
 
-        var address = view.Level >= FeatureLevel.WitnessAddress ? first.Address : "";
+        var address = view.Level >= FeatureLevel.WitnessAddress ? firstReport.Address : "";
         return identity == 0 ? target : target with { Identity = identity, Address = address };
     }
 }

@@ -35,7 +35,7 @@ internal static class EpochGaps
     /// The cluster file has revision numbers of its own, which must also pass any that the lost nodes have committed.
     /// One of them is skipped per this many skipped epochs.
     /// </summary>
-    public const ulong EpochsPerChange = 10;
+    public const ulong EpochsPerFileRevision = 10;
 
     private const long SecondsPerDay = 24 * 60 * 60;
 
@@ -52,14 +52,14 @@ internal static class EpochGaps
     }
 
     /// <summary>Returns an upper bound on the views that the cluster has formed since it was founded.</summary>
-    /// <param name="seconds">The current date minus the recorded founding date. It may be negative.</param>
-    public static ulong MaxViewsSinceFounding(long seconds)
+    /// <param name="ageInSeconds">The current date minus the recorded founding date. It may be negative.</param>
+    public static ulong MaxViewsSinceFounding(long ageInSeconds)
     {
         // The founding node's clock may have been ahead, as with a hardware clock in local time, so the count begins a
         // day before the recorded date. Otherwise two recoveries before that date would both count zero views, and
         // issue the same fencing tokens (scenario two-recoveries-differ-although-the-founders-clock-was-ahead).
-        var elapsedOfExtraDay = seconds < 0 ? SecondsPerDay + seconds : SecondsPerDay;
-        return MaxViewsWithin(elapsedOfExtraDay) + MaxViewsWithin(seconds);
+        var elapsedOfExtraDay = ageInSeconds < 0 ? SecondsPerDay + ageInSeconds : SecondsPerDay;
+        return MaxViewsWithin(elapsedOfExtraDay) + MaxViewsWithin(ageInSeconds);
     }
 
     /// <summary>Returns the epoch at which a generation begins. A generation's number is a packed view id.</summary>

@@ -61,7 +61,7 @@ internal sealed class LeaderRanking(NodeSet configured)
         ref readonly var otherRank = ref _ranks[other.Index];
         if (nodeRank.View == otherRank.View)
         {
-            if (nodeRank.IsSlow != otherRank.IsSlow) return otherRank.IsSlow;
+            if (nodeRank.HasSlowDisk != otherRank.HasSlowDisk) return otherRank.HasSlowDisk;
             return nodeRank.OlderMemberCount != otherRank.OlderMemberCount
                 ? nodeRank.OlderMemberCount < otherRank.OlderMemberCount
                 : node.Index < other.Index;
@@ -96,5 +96,5 @@ internal sealed class LeaderRanking(NodeSet configured)
 
     /// <summary>The facts by which one node is ranked.</summary>
     /// <param name="OlderMemberCount">How many members of its view are older, as far as known.</param>
-    private record struct Place(ViewId View, NodeSet Members, bool IsSlow, int OlderMemberCount);
+    private record struct Place(ViewId View, NodeSet Members, bool HasSlowDisk, int OlderMemberCount);
 }

@@ -24,7 +24,7 @@ internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
     private NodeSet _observers;
 
     // By node index: when a suspect is cleared; null while it has a bad link.
-    private Instant?[] _clearedAt = [];
+    private Instant?[] _suspicionEndsAt = [];
 
     /// <summary>Returns the nodes to leave out first.</summary>
     /// <param name="members">The members of a view with a majority; empty if there is no such view.</param>
@@ -40,7 +40,7 @@ internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
         var hasNewObserver = !_observers.Contains(observers);
         if (hasNewObserver) _suspects = NodeSet.Empty;
         _observers = observers;
-        UpdateSuspects(now, lossy, links.AffectedNodes, token);
+        UpdateSuspects(now, lossy, links.BadLinkEnds, token);
 
         // First evidence: one end is lossy right now.
         if (lossy.Overlaps(brokenLinks.ExpiredEnds)) return lossy;
@@ -63,13 +63,13 @@ internal sealed class LossyNodeSelector(BrokenLinkTracker brokenLinks)
     private void UpdateSuspects(Instant now, NodeSet lossy, NodeSet withBadLinks, TimeSpan token)
     {
         Invariant.That(withBadLinks.Contains(lossy), withBadLinks, lossy);
-        lossy.MakeRoomIn(ref _clearedAt);
+        lossy.MakeRoomIn(ref _suspicionEndsAt);
         foreach (var node in _suspects | lossy)
         {
-            ref var clearedAt = ref _clearedAt[node.Index];
-            if (clearedAt <= now) _suspects -= node;
-            if (withBadLinks.Contains(node)) clearedAt = null;
-            else clearedAt ??= now + TokensToClear * token;
+            ref var suspicionEndsAt = ref _suspicionEndsAt[node.Index];
+            if (suspicionEndsAt <= now) _suspects -= node;
+            if (withBadLinks.Contains(node)) suspicionEndsAt = null;
+            else suspicionEndsAt ??= now + TokensToClear * token;
         }
 
         _suspects |= lossy;

@@ -67,7 +67,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private readonly MembershipState _state;
 
     // What this node has promised, which is persisted.
-    private readonly AcceptorState _promise;
+    private readonly AcceptorState _acceptor;
     private readonly AgreementProtocol _agreement;
     private readonly ViewChangeGracePeriod _gracePeriod;
     private readonly RollingRestartWindow _restartWindow = new();
@@ -77,13 +77,13 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private (NodeId Leader, Instant Since, TimeSpan Deadline)? _leaderWait;
 
     // The value of AgreementProtocol.Joiners that was last reported with JoinersPromised.
-    private NodeSet _joiners;
+    private NodeSet _reportedJoiners;
 
     public Membership(NodeId self, ClusterConfiguration configuration)
     {
         _state = new MembershipState(self, configuration);
-        _promise = new AcceptorState(configuration.AllNodes);
-        _agreement = new AgreementProtocol(_state, _promise);
+        _acceptor = new AcceptorState(configuration.AllNodes);
+        _agreement = new AgreementProtocol(_state, _acceptor);
         _gracePeriod = new ViewChangeGracePeriod(_state);
     }
 
@@ -116,24 +116,24 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         if (mustReconsider) ReconsiderView(input.Now, effects);
         if (Phase == MembershipPhase.Promised || _agreement.Proposal is not null) _leaderWait = null;
         if (Phase == MembershipPhase.Promised) _gracePeriod.OnPromised();
-        if (_agreement.Joiners != _joiners)
+        if (_agreement.Joiners != _reportedJoiners)
         {
-            _joiners = _agreement.Joiners;
-            effects.Raise(new JoinersPromised(_joiners, View?.Id ?? ViewId.None));
+            _reportedJoiners = _agreement.Joiners;
+            effects.Raise(new JoinersPromised(_reportedJoiners, View?.Id ?? ViewId.None));
         }
         Invariant.That(
             _agreement.Proposal is null || Phase == MembershipPhase.Stable, _agreement.Proposal?.Epoch, Phase);
-        Invariant.That(View is null || View.Id.Epoch <= _promise.Epoch, View, _promise.Epoch);
+        Invariant.That(View is null || View.Id.Epoch <= _acceptor.Epoch, View, _acceptor.Epoch);
     }
 
     public void Describe(StateText state)
     {
         state.Add("phase", Phase.ToString());
         state.Add("view", View?.ToString() ?? "none");
-        state.Add("promised epoch", _promise.Epoch);
-        state.Add("protocol level", _promise.Level);
-        state.Add("may have forgotten older promises", _promise.HasNewStore);
-        state.Add("highest epoch", Math.Max(_promise.Epoch, _promise.HighestSeenEpoch));
+        state.Add("promised epoch", _acceptor.Epoch);
+        state.Add("protocol level", _acceptor.Level);
+        state.Add("may have forgotten older promises", _acceptor.HasNewStore);
+        state.Add("highest epoch", Math.Max(_acceptor.Epoch, _acceptor.HighestSeenEpoch));
         if (!_state.Refusals.RefusedNodes.IsEmpty) state.Add("refuses for a while", _state.Refusals.RefusedNodes);
         if (!_state.KeptOutNodes.IsEmpty) state.Add("keeps out until fencing is over", _state.KeptOutNodes);
         if (_leaderWait is { } wait) state.Add("awaits a view from", wait.Leader);
@@ -144,7 +144,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         }
 
         foreach (var node in _state.EligibleMembers)
-            state.Add($"last life of {state.NameOf(node)}", _promise.LastSeen[node.Index]);
+            state.Add($"last life of {state.NameOf(node)}", _acceptor.LastSeen[node.Index]);
     }
 
     /// <summary>Handles one input. Returns true if the node must reconsider which view it wants.</summary>
@@ -175,11 +175,11 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 _state.Apply(dismissed);
                 return true;
             case Reconfigured changed:
-                _promise.MakeRoomFor(changed.Next.AllNodes);
+                _acceptor.MakeRoomFor(changed.Next.AllNodes);
                 _state.Apply(changed.Next);
                 return true;
             case TakeoverBegun takeover:
-                _promise.ObserveEpoch(takeover.Epoch);
+                _acceptor.ObserveEpoch(takeover.Epoch);
                 // The takeover needs a view in a higher epoch, and this flag forces a new view.
                 _state.HasLostMessages = true;
                 return true;
@@ -195,10 +195,10 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 // Check for overdue members here too, because their timeout may have grown since its timer was set.
                 return !_agreement.FindOverdueNodes(input.Now).IsEmpty;
             case MemoryDue:
-                _promise.Persist(effects);
+                _acceptor.Persist(effects);
                 return false;
             case DiskAsked:
-                _promise.WriteDiskProbe(effects);
+                _acceptor.WriteDiskProbe(effects);
                 return false;
             case ListenDue when Phase == MembershipPhase.Listening:
                 _state.Phase = MembershipPhase.Stable;
@@ -231,8 +231,8 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private bool OnQuorumEvent(in Input input, Effects effects)
     {
         var needsView = StepQuorum(input, effects);
-        var hasWeighingChanged = _state.UpdateVoteCounting();
-        return hasWeighingChanged || needsView;
+        var hasVoteCountingChanged = _state.UpdateVoteCounting();
+        return hasVoteCountingChanged || needsView;
     }
 
     /// <summary>Handles an event about quorum or electorates. Returns true if a new view is needed.</summary>
@@ -245,22 +245,22 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
             // - Below the level NewDisks, it stores no evidence that its cluster exists, so while it has no vote it
             //   could help to found a second cluster.
             // - All members are new, so they are founding the cluster and have nothing to catch up with.
-            case PastIsKnown known when known.View == View?.Id && _promise.HasNewStore
+            case PastIsKnown known when known.View == View?.Id && _acceptor.HasNewStore
                 && (View.Level < FeatureLevel.NewDisks || View.Newcomers == View.Nodes):
                 _state.Electorates.OnQuorumConfirmed(effects);
-                _promise.MarkCaughtUp(effects);
+                _acceptor.MarkCaughtUp(effects);
                 return false;
             case LogCaughtUp done when done.View == View?.Id:
-                if (done.View == _promise.PromisedView) _state.Pair.OnCaughtUp(View, effects);
+                if (done.View == _acceptor.PromisedView) _state.Pair.OnCaughtUp(View, effects);
                 if (View.Electorates is not null)
                 {
                     // Persist the incarnations seen so far. After a change of electorates, a later quorum may share no
                     // node with an earlier quorum, and learns the earlier incarnations only from these records.
-                    _promise.Persist(effects);
+                    _acceptor.Persist(effects);
                     _state.Electorates.OnCaughtUp(effects);
                 }
 
-                if (_promise.HasNewStore) _promise.MarkCaughtUp(effects);
+                if (_acceptor.HasNewStore) _acceptor.MarkCaughtUp(effects);
                 return false;
             default:
                 _state.Electorates.Step(input, effects);
@@ -316,11 +316,11 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     private bool TryAdoptLevel(int level, Effects effects)
     {
         var isAlone = View is null ? Phase == MembershipPhase.Listening : View.Members.Count == 1;
-        if (!_promise.HasNewStore || !isAlone || level <= _promise.Level || !_state.SupportedLevels.Contains(level))
+        if (!_acceptor.HasNewStore || !isAlone || level <= _acceptor.Level || !_state.SupportedLevels.Contains(level))
             return false;
         // Keep the level while a promise is pending, because the promise includes it.
-        if (View is not null && View.Id != _promise.PromisedView) return false;
-        _promise.RaiseLevel(level, effects);
+        if (View is not null && View.Id != _acceptor.PromisedView) return false;
+        _acceptor.RaiseLevel(level, effects);
         effects.Raise(new LevelAdopted(level));
         return true;
     }
@@ -331,7 +331,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
 
         // Note the epoch of the view in each peer's last heartbeat, so that the next proposal uses a higher one.
         foreach (var peer in changed.Connectivity.Reachable - _state.Self)
-            _promise.ObserveEpoch(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
+            _acceptor.ObserveEpoch(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
         return true;
     }
 
@@ -340,15 +340,15 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         Invariant.That(View is null, View);
         _state.Incarnation = started.Incarnation;
         _state.SupportedLevels = started.Speaks;
-        _promise.Restore(started, _state.Configuration.Properties.IsFounded);
+        _acceptor.Restore(started, _state.Configuration.Properties.IsFounded);
 
         // A new node that has evidence that its cluster exists must tell its peers not to found another one, and can do
         // so only from the level Identity on. Raising the level is safe, because that evidence also shows that the
         // cluster already has the level.
-        if (_promise is { MustNotFoundCluster: true, Level: < FeatureLevel.Identity }
+        if (_acceptor is { MustNotFoundCluster: true, Level: < FeatureLevel.Identity }
             && started.Speaks.Contains(FeatureLevel.Identity))
         {
-            _promise.RaiseLevel(FeatureLevel.Identity, effects);
+            _acceptor.RaiseLevel(FeatureLevel.Identity, effects);
             effects.Raise(new LevelAdopted(FeatureLevel.Identity));
         }
 
@@ -369,7 +369,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
         if (_agreement.MustProposeAgain(now)) _agreement.WithdrawProposal(effects);
         Refuse(_agreement.FindOverdueNodes(now), now, effects);
         var group = _state.ComputeGroup(now, effects, out var isOutsideBestGroup);
-        _state.PublishBeacon(_promise.Level, effects);
+        _state.PublishBeacon(_acceptor.Level, effects);
         if (_agreement.Proposal is { } proposal)
         {
             // A proposal cannot complete if one of its nodes is gone or has restarted. An extra node joins the next
@@ -410,13 +410,13 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     /// <summary>Whether the view that this node has promised can still be expected from its founder.</summary>
     private bool ShouldWaitForFounder(NodeSet group, bool isOutsideBestGroup)
     {
-        var founder = _promise.Founder;
+        var founder = _acceptor.Founder;
         var isViewExpected = _agreement.CanInstall && (Reachable - _state.Refusals.RefusedNodes).Contains(founder);
 
         // Do not wait for a founder whose links lose large packets, because its view would not arrive
         // (scenario a-node-that-loses-large-packets-stays-out-after-a-reboot).
         isViewExpected &= isOutsideBestGroup || group.Contains(founder) || !LosesLargePackets(founder, group);
-        return isViewExpected && _state.IncarnationOf(founder) == _promise.FounderIncarnation;
+        return isViewExpected && _state.IncarnationOf(founder) == _acceptor.FounderIncarnation;
     }
 
     /// <summary>Whether the node's links to most nodes of the group lose large packets.</summary>
@@ -438,13 +438,13 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
     }
 
     private bool IsNewViewNeeded(NodeSet group) =>
-        !_state.MatchesView(group) || _state.NeedsViewRenewal || _state.HasMemberBehind() || IsHandoverNeeded;
+        !_state.MatchesView(group) || _state.NeedsViewRenewal || _state.HasMemberBehind() || IsCoordinatorChangeNeeded;
 
     /// <summary>
     /// Whether an unfit coordinator should hand over, by becoming the youngest member of the next view. This requires a
     /// fit successor, or each view would call for another (scenario a-slow-disk-without-a-successor-keeps-its-view).
     /// </summary>
-    private bool IsHandoverNeeded
+    private bool IsCoordinatorChangeNeeded
     {
         get
         {

@@ -32,13 +32,13 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private ClusterConfiguration? _pendingConfiguration;
 
     // The nodes of the latest configuration, other than remote nodes, whether or not they are in the view.
-    private NodeSet _configuredMembers = configuration.MemberNodes;
+    private NodeSet _configuredNonRemoteNodes = configuration.MemberNodes;
 
     // The nodes that are about to be removed from the configuration.
     private NodeSet _dismissed;
 
     // The nodes that were added to the configuration, and have not joined yet.
-    private NodeSet _added;
+    private NodeSet _addedNotJoined;
 
     // Whether the barred nodes are admitted after all, because there would be no majority without them.
     private bool _admitsBarredNodes;
@@ -63,7 +63,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private bool AreNewVotesReady => View is { } view && Votes.AreNewVotesApplied(view.Nodes - self, Connectivity);
 
     /// <summary>The nodes with which this one may agree on a view.</summary>
-    public NodeSet EligibleMembers => _configuredMembers - _dismissed;
+    public NodeSet EligibleMembers => _configuredNonRemoteNodes - _dismissed;
 
     public TimingOptions Timing => configuration.Timing;
 
@@ -97,14 +97,14 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// Whether a change, such as one of the configuration, needs a new view. Unlike <see cref="HasLostMessages"/>, this
     /// is no reason to leave out a member with bad links (scenario a-change-evicts-no-member-with-bad-links).
     /// </summary>
-    public bool IsOutdated { get => field || Electorates.NeedsNewView; private set; }
+    public bool IsViewOutdated { get => field || Electorates.NeedsNewView; private set; }
 
     /// <summary>
     /// Whether the view must be replaced by one with the same members: it is spent or outdated, and all members can
     /// reach each other.
     /// </summary>
     public bool NeedsViewRenewal =>
-        (HasLostMessages || IsOutdated || HasMemberAhead() || AreNewVotesReady)
+        (HasLostMessages || IsViewOutdated || HasMemberAhead() || AreNewVotesReady)
             && Contacts.MembersWithPendingBreaks.IsEmpty;
 
     public RefusalTracker Refusals { get; } = new(configuration.AllNodes, configuration.Timing.Consensus);
@@ -142,8 +142,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     private NodeSet RefusedNodes => Refusals.RefusedNodes | KeptOutNodes | Complaints.ExcludedNodes;
 
-    /// <summary>Requests a new view by setting <see cref="IsOutdated"/>, if a view is installed.</summary>
-    public void MarkViewOutdated() => IsOutdated |= View is not null;
+    /// <summary>Requests a new view by setting <see cref="IsViewOutdated"/>, if a view is installed.</summary>
+    public void MarkViewOutdated() => IsViewOutdated |= View is not null;
 
     public void UpdateConnectivity(Connectivity connectivity)
     {
@@ -160,14 +160,14 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
         // Also filter out an added node until the remote nodes have it in their configuration. A remote node would
         // reject a view with an unknown member, and would be fenced for that.
-        var unknownToRemotes = _added & FindNodesUnknownTo(View?.Remotes ?? NodeSet.Empty);
+        var unknownToRemotes = _addedNotJoined & FindNodesUnknownTo(View?.Remotes ?? NodeSet.Empty);
         Connectivity = hasIneligibleNodes ? connectivity.Among(EligibleMembers - unknownToRemotes) : connectivity;
 
         // A link drops its queued messages when contact breaks, so an unreachable member makes the view spent.
         HasLostMessages |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
         _unreachedMembers -= Connectivity.Reachable;
         Refusals.UpdateConnectivity(Connectivity);
-        if (_pendingConfiguration is not null) ApplyTimeouts();
+        if (_pendingConfiguration is not null) ApplyTimeoutsIfAllHaveThem();
     }
 
     /// <summary>Returns the nodes outside the view that one of these peers may not have in its configuration.</summary>
@@ -196,17 +196,17 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(next.MemberNodes.Contains((View?.Nodes ?? NodeSet.Empty) + self), next.MemberNodes, View, self);
         var previous = LatestConfiguration;
         Pair.OnReconfigured(previous, next);
-        _added |= next.AllNodes - previous.AllNodes;
+        _addedNotJoined |= next.AllNodes - previous.AllNodes;
 
         // Below the level ChangesInView, every change of the configuration needs a new view.
-        IsOutdated |=
+        IsViewOutdated |=
             View is { } view && (view.Level < FeatureLevel.ChangesInView || ChangesMembership(previous, next));
         _pendingConfiguration = next;
-        _configuredMembers = next.MemberNodes;
+        _configuredNonRemoteNodes = next.MemberNodes;
         Votes.ApplyConfiguration(next);
-        Refusals.MakeRoomFor(_configuredMembers);
+        Refusals.MakeRoomFor(_configuredNonRemoteNodes);
         if (_unfilteredConnectivity is { } connectivity) UpdateConnectivity(connectivity);
-        else ApplyTimeouts();
+        else ApplyTimeoutsIfAllHaveThem();
     }
 
     private bool ChangesMembership(ClusterConfiguration previous, ClusterConfiguration next) =>
@@ -218,7 +218,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// configuration. Otherwise a member might wait less long for a view than its proposer waits for answers, and would
     /// then refuse the proposer.
     /// </summary>
-    private void ApplyTimeouts()
+    private void ApplyTimeoutsIfAllHaveThem()
     {
         Invariant.That(_pendingConfiguration is not null);
         if (View is { } view && Connectivity is { } connectivity)
@@ -280,10 +280,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0, view, View);
         View = view;
         Phase = MembershipPhase.Stable;
-        IsOutdated = Votes.IsPromiseOutdated || Electorates.IsOutdatedBy(LatestConfiguration);
+        IsViewOutdated = Votes.HasTwoNodeChangedSincePromise || Electorates.IsOutdatedBy(LatestConfiguration);
         Electorates.OnInstalled(view);
         UpdateVoteCounting();
-        _added -= view.Nodes;
+        _addedNotJoined -= view.Nodes;
         _unreachedMembers = view.Nodes - (Connectivity?.Reachable ?? view.Nodes);
         HasLostMessages = !_unreachedMembers.IsEmpty;
         Refusals.Reset(view.Nodes);
@@ -415,7 +415,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         var minLevel = LatestConfiguration.RemoteNodes.IsEmpty
             ? SupportedLevels.Oldest
             : Math.Max(SupportedLevels.Oldest, FeatureLevel.RemoteNodes);
-        var areAllPresent = (members | neverJoined).Contains(_configuredMembers);
+        var areAllPresent = (members | neverJoined).Contains(_configuredNonRemoteNodes);
         if (!areAllPresent) return Math.Min(minLevel, SupportedLevels.Newest);
         var newest = SupportedLevels.Newest;
         foreach (var remote in LatestConfiguration.RemoteNodes - neverJoined)
@@ -442,7 +442,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // a new view at every round trip, and each would be spent at once (scenarios
         // a-member-that-loses-packets-is-excluded-alone and a-view-is-not-renewed-again-while-a-link-stays-broken).
         var hasBrokenLink = !(Contacts.MembersWithPendingBreaks | _unreachedMembers).IsEmpty;
-        var asksForView = (HasLostMessages && !hasBrokenLink) || IsOutdated;
+        var asksForView = (HasLostMessages && !hasBrokenLink) || IsViewOutdated;
         var isMajority = View is not null && Contacts.HasOutrightQuorum(View.Nodes);
         var beacon = Beacon | (asksForView ? ViewId.Spent : 0);
         var announcement = (beacon, level, RefusedNodes, isMajority);

@@ -29,10 +29,10 @@ internal sealed class PairTransition
     private PairRecord _stored = new(NodeSet.Empty, NodeSet.Empty);
 
     // The two nodes, if the votes promised last are those of a pair (see GetPairNodes); otherwise empty.
-    private NodeSet _pair;
+    private NodeSet _promisedPair;
 
     // Whether the configuration promised last has two-node, so that one node alone has quorum.
-    private bool _halfHasQuorum;
+    private bool _promisedHasTwoNode;
 
     // Whether some revision of the configuration may have had two-node since this node last caught up in a view with
     // its peer. If not, neither node can have committed anything alone.
@@ -67,18 +67,18 @@ internal sealed class PairTransition
     public void Restore(Started started, ClusterConfiguration configuration)
     {
         _stored = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _stored;
-        _halfHasQuorum = PairRules.HalfHasQuorum(configuration);
-        _latestHasTwoNode = _halfHasQuorum;
+        _promisedHasTwoNode = PairRules.HalfHasQuorum(configuration);
+        _latestHasTwoNode = _promisedHasTwoNode;
 
         // The text of the agreed revision is empty if there is none, or if the file was edited by hand.
         var hasNoAgreedRevision = configuration.Agreed.Text == "";
         if (started.Level < FeatureLevel.PairTransitions || hasNoAgreedRevision)
         {
-            _pair = GetPairNodes(configuration);
+            _promisedPair = GetPairNodes(configuration);
         }
         else
         {
-            _pair = _stored.Pair;
+            _promisedPair = _stored.Pair;
             RequiredNodes = _stored.Required;
             LastPairView = _stored.LastPairView;
         }
@@ -88,7 +88,7 @@ internal sealed class PairTransition
         if (started.Generation is { Role: GenerationRole.Founder } generation
             && (started.GetPendingRecovery() is not null || started.History is { IsNew: true }))
         {
-            _pair = GetPairNodes(configuration);
+            _promisedPair = GetPairNodes(configuration);
             RequiredNodes = generation.Founders;
             LastPairView = 0;
         }
@@ -104,12 +104,12 @@ internal sealed class PairTransition
     }
 
     /// <summary>Called when this node has promised a view under the votes of the given configuration.</summary>
-    public void OnPromised(ClusterConfiguration votes, int level, Effects effects)
+    public void OnPromised(ClusterConfiguration configuration, int level, Effects effects)
     {
         if (level < FeatureLevel.PairTransitions) return;
-        var halfHasQuorum = PairRules.HalfHasQuorum(votes);
-        var nextPair = GetPairNodes(votes);
-        var hasPairChanged = nextPair != _pair || halfHasQuorum != _halfHasQuorum;
+        var hasTwoNode = PairRules.HalfHasQuorum(configuration);
+        var nextPair = GetPairNodes(configuration);
+        var hasPairChanged = nextPair != _promisedPair || hasTwoNode != _promisedHasTwoNode;
 
         // Dissolving a pair that never had two-node needs no transition. Its nodes needed each other for a quorum, and
         // so have committed nothing alone (scenario a-survivor-with-most-of-the-new-votes-has-quorum).
@@ -120,12 +120,12 @@ internal sealed class PairTransition
             var mayUseShortcut = level >= FeatureLevel.PairProofs && RequiredNodes.IsEmpty && nextPair.IsEmpty;
             LastPairView = mayUseShortcut ? _lastSyncedView : 0;
             _lastSyncedView = 0;
-            RequiredNodes |= _pair | nextPair;
+            RequiredNodes |= _promisedPair | nextPair;
         }
 
-        _pair = nextPair;
-        _halfHasQuorum = halfHasQuorum;
-        RequiredNodes &= votes.MemberNodes;
+        _promisedPair = nextPair;
+        _promisedHasTwoNode = hasTwoNode;
+        RequiredNodes &= configuration.MemberNodes;
         PersistIfChanged(effects);
     }
 
@@ -141,10 +141,10 @@ internal sealed class PairTransition
         var followsDirectly = previousView != 0;
 
         // This node stays in sync if a view of both nodes directly follows the last view in which it was in sync.
-        if (followsDirectly && previousView == _lastSyncedView && view.Nodes == _pair) _lastSyncedView = view.Id.Packed;
+        if (followsDirectly && previousView == _lastSyncedView && view.Nodes == _promisedPair) _lastSyncedView = view.Id.Packed;
 
         // Record the proof that the pair has ended: these votes are not a pair's, and both former nodes are present.
-        var hasBothUnderNewVotes = _pair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
+        var hasBothUnderNewVotes = _promisedPair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
         if (hasBothUnderNewVotes && followsDirectly) PairEndedAfterView = previousView;
 
         var mayUseShortcut = LastPairView != 0;
@@ -159,10 +159,10 @@ internal sealed class PairTransition
     /// <summary>Ends the transition, because the log has caught up in the view that this node promised last.</summary>
     public void OnCaughtUp(View view, Effects effects)
     {
-        if (view.Nodes == _pair) _lastSyncedView = view.Id.Packed;
+        if (view.Nodes == _promisedPair) _lastSyncedView = view.Id.Packed;
 
         // After catching up with the peer, only two-node that is in force, or is about to be, still matters.
-        _mayHaveHadTwoNode = view.Nodes != _pair || _halfHasQuorum || _latestHasTwoNode;
+        _mayHaveHadTwoNode = view.Nodes != _promisedPair || _promisedHasTwoNode || _latestHasTwoNode;
         CompleteTransition(effects);
     }
 
@@ -184,8 +184,8 @@ internal sealed class PairTransition
 
     private void PersistIfChanged(Effects effects)
     {
-        if ((_pair, RequiredNodes, LastPairView) == (_stored.Pair, _stored.Required, _stored.LastPairView)) return;
-        _stored = new(_pair, RequiredNodes, LastPairView);
+        if ((_promisedPair, RequiredNodes, LastPairView) == (_stored.Pair, _stored.Required, _stored.LastPairView)) return;
+        _stored = new(_promisedPair, RequiredNodes, LastPairView);
         effects.Write(_stored);
     }
 }

@@ -50,15 +50,15 @@ public sealed partial record PromiseMemory(
     internal bool KnowsIncarnationsOf(View view, NodeId self) => view.Members.All(member =>
     {
         if (member.Node == self) return true;
-        var recorded = IncarnationOf(member.Node);
-        if (recorded == member.Incarnation) return true;
+        var recordedIncarnation = IncarnationOf(member.Node);
+        if (recordedIncarnation == member.Incarnation) return true;
         if (!member.IsNew) return false;
 
         // A member with a new store may stay unrecorded if it was never a member before, or if it was rolled back and
         // so keeps its old mark. A member whose disk was replaced must be recorded. Otherwise this node could not tell,
         // after a restart, that the member's old disk has come back
         // (scenario the-snapshot-of-a-replaced-disk-continues-no-primary).
-        var wasNeverMember = recorded == 0;
+        var wasNeverMember = recordedIncarnation == 0;
         return wasNeverMember || view.WentBack.Contains(member.Node);
     });
 
@@ -67,7 +67,7 @@ public sealed partial record PromiseMemory(
     /// </summary>
     internal PromiseMemory With(PromiseMark promised) => this with
     {
-        Own = [.. Own.Where(each => each.Incarnation != promised.Incarnation).TakeLast(MaxOwnMarks - 1), promised],
+        Own = [.. Own.Where(mark => mark.Incarnation != promised.Incarnation).TakeLast(MaxOwnMarks - 1), promised],
     };
 
     /// <summary>

@@ -43,9 +43,9 @@ internal sealed class Proposal(Propose propose)
     /// newest view keep their age.
     /// </summary>
     /// <param name="demoted">Members that would be poor coordinators now, and so count as the youngest.</param>
-    /// <param name="votes">The configuration with the promised votes.</param>
+    /// <param name="configuration">The configuration with the promised votes.</param>
     /// <param name="quorateView">The founder's view, if it has quorum under its electorates; otherwise null.</param>
-    public View BuildView(NodeId founder, NodeSet demoted, ClusterConfiguration votes, View? quorateView)
+    public View BuildView(NodeId founder, NodeSet demoted, ClusterConfiguration configuration, View? quorateView)
     {
         Invariant.That(
             AwaitedMembers.IsEmpty && propose.Members.Contains(founder), AwaitedMembers, propose.Members, founder);
@@ -81,16 +81,16 @@ internal sealed class Proposal(Propose propose)
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
         var id = new ViewId(Epoch, founder);
         var areAllNew = ordered.TrueForAll(member => member.IsNew);
-        var electorates = BuildElectorates(votes, quorateView, rolledBack);
+        var electorates = BuildElectorates(configuration, quorateView, rolledBack);
 
         // A view that founds a cluster, or has required nodes, applies the zone rules at once if it wins under them.
         if (propose.Level >= FeatureLevel.FoundingZones && (areAllNew || !required.IsEmpty))
-            electorates = electorates?.WithInitialZones(id.Packed, propose.Members, votes);
+            electorates = electorates?.WithInitialZones(id.Packed, propose.Members, configuration);
 
         // If all members are new, they would normally found a cluster. They must not if there is evidence that the
         // cluster exists already, and an absent node may have its data. Such a view can only wait to join the cluster.
-        var isNodeAbsent = !propose.Members.Contains(votes.MemberNodes);
-        var onlyJoins = areAllNew && isNodeAbsent && HasEvidenceOfCluster(rolledBack);
+        var isNodeAbsent = !propose.Members.Contains(configuration.MemberNodes);
+        var mustNotFoundCluster = areAllNew && isNodeAbsent && HasEvidenceOfCluster(rolledBack);
 
         // 'two-node' applies only under an electorate that has no rule but the majority. If none is in force, no node
         // of a pair can be a quorum alone, and so no nodes need to be required.
@@ -98,7 +98,7 @@ internal sealed class Proposal(Propose propose)
         var directPredecessor = followsDirectly ? continuedView : 0;
         return new View(
             id, ordered, lastSeen, propose.Level, directPredecessor, FindRemoteNodes(lastSeen), propose.Votes, required,
-            electorates, rolledBack, onlyJoins);
+            electorates, rolledBack, mustNotFoundCluster);
     }
 
     /// <summary>Whether a rolled-back member once had a vote, or a member reports that the cluster exists.</summary>
@@ -135,15 +135,15 @@ internal sealed class Proposal(Propose propose)
     }
 
     /// <summary>Combines the members' electorate reports. Returns null if no member has sent one.</summary>
-    private ViewElectorates? BuildElectorates(ClusterConfiguration votes, View? quorateView, NodeSet rolledBack)
+    private ViewElectorates? BuildElectorates(ClusterConfiguration configuration, View? quorateView, NodeSet rolledBack)
     {
         if (_accepts.All(accept => accept?.Electorates is null)) return null;
 
         // The view inherits the quorum of the previous one if it has all its members, and none of them has promised
         // another view in between.
-        var inherits = quorateView is not null && propose.Members.Contains(quorateView.Nodes)
+        var inheritsQuorum = quorateView is not null && propose.Members.Contains(quorateView.Nodes)
             && quorateView.Members.All(member => ComesDirectlyFrom(member.Node, quorateView));
-        return ViewElectorates.Combine(propose.Members, votes, GetReport, inherits);
+        return ViewElectorates.Combine(propose.Members, configuration, GetReport, inheritsQuorum);
 
         ElectorateReport? GetReport(NodeId node)
         {

@@ -69,32 +69,32 @@ internal sealed class ViewChangeGracePeriod(MembershipState state)
     {
         Invariant.That(state.Contacts.Candidates.Contains(group), state.Contacts.Candidates, group);
         var timing = state.Timing;
-        var baseDelay = isOutsideBestGroup ? timing.Consensus : TimeSpan.Zero;
+        var outsiderDelay = isOutsideBestGroup ? timing.Consensus : TimeSpan.Zero;
 
         // The view already has the right members. Unless it must be renewed, a new one is probably wanted because a
         // member still reports an older view. Wait, because that member may be about to install this one.
-        if (state.MatchesView(group)) return state.NeedsViewRenewal ? baseDelay : timing.Consensus;
+        if (state.MatchesView(group)) return state.NeedsViewRenewal ? outsiderDelay : timing.Consensus;
 
         // The coordinator has lost contact with a member that others still hear. The member may be dead, and the
         // coordinator merely the first to notice, so give the others time to notice too. Otherwise another member would
         // propose a view in vain, and after that failed attempt the coordinator could no longer be sure which resources
         // the lost nodes run (scenario lost-large-packets-are-found-before-a-failover).
         var isLostMemberStillHeard = state.Contacts.HasLostMember && !state.Contacts.HasSilentMember;
-        if (isLostMemberStillHeard && IsCoordinatorAtBrokenLink()) return baseDelay + timing.Join;
+        if (isLostMemberStillHeard && IsCoordinatorAtBrokenLink()) return outsiderDelay + timing.Join;
 
         // A restarted or lost member needs a new view without further delay. MatchesView compares nodes and
         // incarnations, and has failed above. So if the nodes are the same, one of them has restarted.
         var hasRestartedMember = group == state.View?.Nodes;
-        if (hasRestartedMember || state.Contacts.HasLostMember) return baseDelay;
+        if (hasRestartedMember || state.Contacts.HasLostMember) return outsiderDelay;
 
         // Nodes that boot or reconnect get time to hear each other, so that they join in a single view. The wait is
         // longer if some heard node is not in contact with all others yet.
         var areAllHeardNodesInGroup = group == state.Contacts.Candidates;
-        if (areAllHeardNodesInGroup) return baseDelay + timing.Join;
+        if (areAllHeardNodesInGroup) return outsiderDelay + timing.Join;
 
         // A majority fences a node that has not joined within Patience, so the agreement must begin a token earlier.
         var mayFence = state.View is { } view && state.Contacts.HasOutrightQuorum(view.Nodes);
-        return baseDelay + (mayFence ? timing.Patience - timing.Token : timing.Patience);
+        return outsiderDelay + (mayFence ? timing.Patience - timing.Token : timing.Patience);
     }
 
     private bool IsCoordinatorAtBrokenLink() =>

@@ -149,10 +149,10 @@ internal sealed class ViewQuorum
         // The established electorate may differ from the target and still fulfil it: it may add the enrolled witness's
         // identity and address, have shrunk to the members, or be this view's handover. In these cases it replaces the
         // target, so that no further change is awaited.
-        var enrolledTarget = Target is null
+        var targetWithEnrolledWitness = Target is null
             ? null
             : Target with { Identity = established.Identity, Address = established.Address };
-        var isTargetReached = established == enrolledTarget || established == enrolledTarget?.ShrinkTo(Members)
+        var isTargetReached = established == targetWithEnrolledWitness || established == targetWithEnrolledWitness?.ShrinkTo(Members)
             || established.HandedOverIn == _view.Id.Packed;
         var target = isTargetReached ? established : Target;
         return ForView(

@@ -8,10 +8,10 @@ namespace Ocf.Nodes;
 /// would have quorum. The quorum component makes the real decision, so safety does not depend on this type.
 /// </summary>
 /// <param name="Zones">The nodes of each zone; empty if the cluster has no zones.</param>
-/// <param name="Quorum">The electorates of this node's view; null if it has none, or lacks quorum under them.</param>
+/// <param name="QuorumRules">The electorates of this node's view; null if it has none, or lacks quorum under them.</param>
 /// <param name="QuorateMembers">The members of that view, once it is known to have quorum; otherwise null.</param>
 internal readonly record struct VoteCounter(
-    Votes Votes, IReadOnlyList<NodeSet> Zones, ViewQuorum? Quorum = null, NodeSet? QuorateMembers = null)
+    Votes Votes, IReadOnlyList<NodeSet> Zones, ViewQuorum? QuorumRules = null, NodeSet? QuorateMembers = null)
 {
     /// <summary>
     /// A copy that uses only the configured votes, without electorates. Nodes in different views need it to agree on
@@ -24,7 +24,7 @@ internal readonly record struct VoteCounter(
     /// <summary>Whether these nodes have quorum without having to win a tie-break.</summary>
     public bool HasOutrightQuorum(NodeSet nodes)
     {
-        if (Quorum is null)
+        if (QuorumRules is null)
         {
             if (Zones.Count == 0) return Votes.IsMajority(nodes);
 
@@ -35,8 +35,8 @@ internal readonly record struct VoteCounter(
 
         // Nodes that include a whole view with quorum have quorum too. Others need a majority in every electorate.
         if (QuorateMembers is { } quorateMembers && nodes.Contains(quorateMembers)) return true;
-        for (var i = 0; i < Quorum.InForce.Count; i++)
-            if (Quorum.InForce[i].CompareToHalf(nodes) <= 0)
+        for (var i = 0; i < QuorumRules.InForce.Count; i++)
+            if (QuorumRules.InForce[i].CompareToHalf(nodes) <= 0)
                 return false;
         return true;
     }
@@ -48,7 +48,7 @@ internal readonly record struct VoteCounter(
     /// </summary>
     public int RankQuorumChance(NodeSet nodes)
     {
-        if (Quorum is not null) return (int)Quorum.PredictNextRuling(nodes).Outcome;
+        if (QuorumRules is not null) return (int)QuorumRules.PredictNextRuling(nodes).Outcome;
         return Zones.Count > 0 && HasOutrightQuorum(nodes) ? 1 : 0;
     }
 }

@@ -41,7 +41,7 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
     /// cover that option, because members need not agree on it: a view of both nodes has quorum with or without it, and
     /// any other view has only one member.
     /// </summary>
-    public bool IsPromiseOutdated
+    public bool HasTwoNodeChangedSincePromise
     {
         get
         {
@@ -76,11 +76,11 @@ internal sealed class VotesInForce(ClusterConfiguration initialConfiguration)
 
         // A heartbeat carries a hash of its sender's settings. A peer has applied the votes if that hash agrees on the
         // "vital" settings, which include the votes.
-        var settings = SettingList.Of(next.Configuration).Hash;
+        var settingsHash = SettingList.Of(next.Configuration).Hash;
         foreach (var peer in peers)
         {
-            var peerSettings = connectivity?.Said[peer.Index].Configuration ?? 0;
-            if (!SettingList.AgreeOnVital(peerSettings, settings)) return false;
+            var peerSettingsHash = connectivity?.Said[peer.Index].Configuration ?? 0;
+            if (!SettingList.AgreeOnVital(peerSettingsHash, settingsHash)) return false;
         }
         return true;
     }

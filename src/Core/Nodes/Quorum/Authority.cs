@@ -31,10 +31,10 @@ internal sealed class Authority(ClusterConfiguration configuration)
         [typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged)];
 
     /// <summary>The configuration whose votes are in force.</summary>
-    public ClusterConfiguration Votes => configuration;
+    public ClusterConfiguration VotesConfiguration => configuration;
 
     /// <summary>The electorates with which the view began, if it has any.</summary>
-    public ViewQuorum? Quorum { get; private set; }
+    public ViewQuorum? QuorumRules { get; private set; }
 
     /// <summary>Whether this node is leaving. A component that commits sets this on <see cref="LeaveBegun"/>.</summary>
     public bool IsLeaving { get; set; }
@@ -50,7 +50,7 @@ internal sealed class Authority(ClusterConfiguration configuration)
     /// Whether the view's quorum rule guarantees that no disjoint view has quorum at the same time. Electorates and a
     /// majority both do. Only <c>two-node</c> does not.
     /// </summary>
-    public bool ExcludesRivals => _lastDecision is { View: var view } && (Quorum is not null || IsMajority(view.Nodes));
+    public bool ExcludesRivals => _lastDecision is { View: var view } && (QuorumRules is not null || IsMajority(view.Nodes));
 
     /// <summary>Whether the coordinator of that view may fence.</summary>
     public static bool MayFence(QuorumDecided decided) => decided.Quorate;
@@ -78,7 +78,7 @@ internal sealed class Authority(ClusterConfiguration configuration)
         switch (@event)
         {
             case QuorumDecided decided:
-                if (decided.View.Id != _lastDecision?.View.Id) Quorum = ViewQuorum.ForView(decided.View, configuration);
+                if (decided.View.Id != _lastDecision?.View.Id) QuorumRules = ViewQuorum.ForView(decided.View, configuration);
                 _lastDecision = decided;
                 _absentNodes.OnView(decided.View);
                 // Drop the nodes that have returned in this view.

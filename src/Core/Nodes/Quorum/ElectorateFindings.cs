@@ -81,29 +81,29 @@ internal static class ElectorateFindings
     /// <summary>Names the rule that denies quorum, in the first electorate under which the view loses.</summary>
     private static IEnumerable<Finding> ExplainMissingQuorum(View view, ViewQuorum quorum, ClusterConfiguration cluster)
     {
-        var denying = quorum.InForce.FirstOrDefault(each => each.Decide(view.Nodes, cluster).IsLost);
-        if (denying is null) return [];
-        var rule = denying.Decide(view.Nodes, cluster).Rule;
+        var denyingElectorate = quorum.InForce.FirstOrDefault(electorate => electorate.Decide(view.Nodes, cluster).IsLost);
+        if (denyingElectorate is null) return [];
+        var rule = denyingElectorate.Decide(view.Nodes, cluster).Rule;
 
         // In a handover, nodes that shut down pass the deciding vote to the nodes that stay. That explains the loss if
         // the view is in a tie (CompareToHalf returns 0), or if the witness would decide every view.
         var isDueToHandover =
-            denying.HandedOverIn != 0
-                && (denying.Witness == WitnessScope.All || denying.CompareToHalf(view.Nodes) == 0);
+            denyingElectorate.HandedOverIn != 0
+                && (denyingElectorate.Witness == WitnessScope.All || denyingElectorate.CompareToHalf(view.Nodes) == 0);
         if (isDueToHandover)
-            return [VoteHandedOver.Of(FormatNames(denying.TieBreaker.IsEmpty ? denying.Voters : denying.TieBreaker))];
+            return [VoteHandedOver.Of(FormatNames(denyingElectorate.TieBreaker.IsEmpty ? denyingElectorate.Voters : denyingElectorate.TieBreaker))];
         return rule switch
         {
-            DecidingRule.AutoTieBreaker => [TieLost.Of(FormatNames(denying.TieBreaker))],
-            DecidingRule.PlugIn => [TieLostByPlugIn.Of(denying.PlugIn)],
+            DecidingRule.AutoTieBreaker => [TieLost.Of(FormatNames(denyingElectorate.TieBreaker))],
+            DecidingRule.PlugIn => [TieLostByPlugIn.Of(denyingElectorate.PlugIn)],
             DecidingRule.Witness => [WitnessNotEnrolled.Of()],
 
             // The voters differ from the configured ones, because they have shrunk to the nodes that last had quorum.
-            DecidingRule.Majority when denying.Voters != Electorate.CreateMajorityOnly(cluster).Voters =>
-                [LastVotersAbsent.Of(FormatNames(denying.Voters))],
+            DecidingRule.Majority when denyingElectorate.Voters != Electorate.CreateMajorityOnly(cluster).Voters =>
+                [LastVotersAbsent.Of(FormatNames(denyingElectorate.Voters))],
 
             // The view has at least half of the votes under the configured rules, but those are not yet in force.
-            DecidingRule.Majority when denying.IsMajorityOnly && quorum.Target?.CompareToHalf(view.Nodes) >= 0 =>
+            DecidingRule.Majority when denyingElectorate.IsMajorityOnly && quorum.Target?.CompareToHalf(view.Nodes) >= 0 =>
                 [PlainMajorityNeeded.Of()],
             _ => [],
         };

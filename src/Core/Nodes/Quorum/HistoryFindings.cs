@@ -17,7 +17,7 @@ namespace Ocf.Nodes;
 /// True if the members with new disks had enough votes to commit by themselves before they lost their data.
 /// </param>
 internal readonly record struct HistoryFindings(
-    Started Started, ClusterConfiguration Cluster, QuorumDecided? Decision, RivalsChanged Rivals,
+    Started Started, ClusterConfiguration Cluster, QuorumDecided? Decision, RivalsChanged RivalStatus,
     bool MustNotFoundCluster,
     bool MayHaveLostWrites)
 {
@@ -73,7 +73,7 @@ internal readonly record struct HistoryFindings(
     /// <summary>
     /// Returns the findings about the history, or <paramref name="fallback"/> where the history explains nothing.
     /// </summary>
-    public IEnumerable<Finding> CollectOr(IEnumerable<Finding> fallback)
+    public IEnumerable<Finding> CollectOrFallBack(IEnumerable<Finding> fallback)
     {
         if (Started.IsRemoved) return [NodeRemoved.Of()];
         if (Started.Generation?.Role == GenerationRole.StoodDown) return [RecoveredWithoutNode.Of()];
@@ -91,7 +91,7 @@ internal readonly record struct HistoryFindings(
 
     private IEnumerable<Finding> CollectForQuorateView(View view)
     {
-        if (!Rivals.Serving.IsEmpty) yield return RivalServes.Of(FormatNames(Rivals.Serving));
+        if (!RivalStatus.Serving.IsEmpty) yield return RivalServes.Of(FormatNames(RivalStatus.Serving));
         if (MayHaveLostWrites) yield return ChangesLost.Of(FormatNames(view.Newcomers));
         if (Started.Generation is not { } generation) yield break;
 
@@ -103,7 +103,7 @@ internal readonly record struct HistoryFindings(
 
     private Finding? ExplainMissingQuorum(View view)
     {
-        if (Rivals.BarsQuorum) return RivalBarsQuorum.Of(FormatNames(Rivals.Serving | Rivals.Contending));
+        if (RivalStatus.BarsQuorum) return RivalBarsQuorum.Of(FormatNames(RivalStatus.Serving | RivalStatus.Contending));
         if (MustNotFoundCluster)
             return NodeWithoutData.Of(Cluster.Properties.IsFounded
                 ? "remove 'initial-cluster-state' from the cluster file, and start all nodes"

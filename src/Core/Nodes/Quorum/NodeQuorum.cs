@@ -60,14 +60,14 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     private readonly AbsentNodeTracker _absentNodes = new();
 
     // The identities of the witness stores whose votes the view still needs.
-    private readonly List<ulong> _missingVotes = [];
+    private readonly List<ulong> _awaitedWitnessStores = [];
     private readonly WitnessVoteWait _voteWait = new();
 
     // The view's request for a witness's vote; null if it needs none, or once the request has been raised.
     private VoteWanted? _unsentVoteRequest;
 
     // The configured nodes, other than remote nodes.
-    private NodeSet _configured;
+    private NodeSet _configuredNodes;
 
     // Decides the views that have no electorates.
     private IQuorumRule _rule;
@@ -92,7 +92,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
 
     public NodeQuorum(NodeSet configured, IQuorumRule rule, bool waitForAll)
     {
-        _configured = configured;
+        _configuredNodes = configured;
         _rule = rule;
         _waitForAll = waitForAll;
         IsWaiting = waitForAll;
@@ -109,7 +109,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     internal bool HasStoodDown => _started?.HasStoodDown == true;
 
     /// <summary>The electorates as they are now; null where the majority or <c>two-node</c> alone applies.</summary>
-    internal ViewQuorum? Quorum { get; private set; }
+    internal ViewQuorum? QuorumRules { get; private set; }
 
     /// <summary>How the electorates judged the view when it was installed; null if it has none.</summary>
     internal QuorumVerdict? Ruling { get; private set; }
@@ -135,9 +135,9 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
             var history =
                 new HistoryFindings(
                     _started, _context.Configuration, _lastDecision, _rivals, MustNotFoundCluster, _mayHaveLostWrites);
-            var findings = history.CollectOr(WaitFindings);
+            var findings = history.CollectOrFallBack(WaitFindings);
             if (_lastDecision is null || IsBlockedByHistory) return findings;
-            return findings.Concat(ElectorateFindings.Collect(_lastDecision, Quorum, _context.Configuration));
+            return findings.Concat(ElectorateFindings.Collect(_lastDecision, QuorumRules, _context.Configuration));
         }
     }
 
@@ -164,7 +164,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     /// starts again once it has ended.
     /// </summary>
     private NodeSet NodesWithoutDaemon =>
-        _absentNodes.IsReported ? _absentNodes.Current.WithoutDaemon & _configured : NodeSet.Empty;
+        _absentNodes.IsReported ? _absentNodes.Current.WithoutDaemon & _configuredNodes : NodeSet.Empty;
 
     private IEnumerable<Finding> WaitFindings
     {
@@ -177,7 +177,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
             if (IsQuorate || Ruling is { IsLost: false }) return [];
 
             // Blame the new disks only if the view would have quorum with their votes.
-            var winsWithNewDisks = Quorum is null ? _rule.IsQuorate(view.Nodes) : !Quorum.Decide(view.Nodes).IsLost;
+            var winsWithNewDisks = QuorumRules is null ? _rule.IsQuorate(view.Nodes) : !QuorumRules.Decide(view.Nodes).IsLost;
             return winsWithNewDisks ? [NewDiskHasNoVote.Of()] : [];
         }
     }
@@ -229,7 +229,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
                 OnVoteMissing(input, effects);
                 break;
             case ElectorateEstablished established when established.View == View?.Id:
-                Quorum = Quorum?.WithEstablished(established.Electorate);
+                QuorumRules = QuorumRules?.WithEstablished(established.Electorate);
                 break;
             case AllSeen seen:
                 OnAllSeen(seen, effects);
@@ -256,7 +256,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
 
     private void OnVoteGranted(VoteGranted vote, Effects effects)
     {
-        _missingVotes.Remove(vote.Identity);
+        _awaitedWitnessStores.Remove(vote.Identity);
         DecideQuorum(effects);
     }
 
@@ -278,7 +278,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         state.Add("quorate", IsQuorate);
         state.Add("waits for all", IsWaiting);
         state.Add("known off", NodesWithoutDaemon);
-        if (Quorum is not null) state.Add("voters", Quorum.InForce[0].Voters);
+        if (QuorumRules is not null) state.Add("voters", QuorumRules.InForce[0].Voters);
     }
 
     private static ComponentKind CreateKind(
@@ -312,11 +312,11 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         AnnounceAllSeen(effects);
     }
 
-    private void OnVotesChanged(ClusterConfiguration votes)
+    private void OnVotesChanged(ClusterConfiguration configuration)
     {
-        _configured = votes.MemberNodes;
-        _rule = PairRules.HalfHasQuorum(votes) ? new TwoNodeRule() : new MajorityRule(votes.Nodes);
-        ApplyOptions(votes.Quorum);
+        _configuredNodes = configuration.MemberNodes;
+        _rule = PairRules.HalfHasQuorum(configuration) ? new TwoNodeRule() : new MajorityRule(configuration.Nodes);
+        ApplyOptions(configuration.Quorum);
     }
 
     private void OnNodesKnownOff(NodesKnownOff off, Effects effects)
@@ -341,14 +341,14 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     /// <summary>Evaluates a new view's electorates, and prepares the request for any witness vote it needs.</summary>
     private void EvaluateElectorates(View view)
     {
-        Quorum = _context is null ? null : ViewQuorum.ForView(view, _context.Configuration);
-        Ruling = Quorum?.Ruling;
-        _unsentVoteRequest = Quorum?.VoteRequest;
-        _missingVotes.Clear();
-        _missingVotes.AddRange(_unsentVoteRequest?.Identities ?? []);
+        QuorumRules = _context is null ? null : ViewQuorum.ForView(view, _context.Configuration);
+        Ruling = QuorumRules?.Ruling;
+        _unsentVoteRequest = QuorumRules?.VoteRequest;
+        _awaitedWitnessStores.Clear();
+        _awaitedWitnessStores.AddRange(_unsentVoteRequest?.Identities ?? []);
 
         // A view that has won by a handover needs no vote, but still asks so that the witness records it.
-        _unsentVoteRequest ??= Quorum?.VoteRequestAfterHandover;
+        _unsentVoteRequest ??= QuorumRules?.VoteRequestAfterHandover;
 
         // A node that has had quorum until now has every write. Otherwise, if the members with new disks are a quorum
         // by themselves, the last writes may have been only on their lost disks.
@@ -363,7 +363,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     }
 
     private bool WinsWithoutWitness(NodeSet nodes) =>
-        Quorum is null ? _rule.IsQuorate(nodes) : Quorum.Decide(nodes).Outcome == QuorumOutcome.Won;
+        QuorumRules is null ? _rule.IsQuorate(nodes) : QuorumRules.Decide(nodes).Outcome == QuorumOutcome.Won;
 
     /// <summary>
     /// Decides whether the view has quorum now, ends wait-for-all if possible, and raises whatever has changed.
@@ -371,7 +371,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     private void DecideQuorum(Effects effects)
     {
         if (View is null) return;
-        Invariant.That(_configured.Contains(View.Nodes), _configured, View.Nodes);
+        Invariant.That(_configuredNodes.Contains(View.Nodes), _configuredNodes, View.Nodes);
 
         // First find whether the view has quorum, provided that it gets the witness votes that it needs.
         var hasEnoughVoters = Ruling is { } ruling
@@ -382,9 +382,9 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         // Quorums of unrelated histories need not overlap, so no side gains quorum while it sees a rival. A side that
         // already has quorum keeps it, but starts nothing.
         var lackedQuorum = _lastDecision is null || _lastDecision.IsLost;
-        var isContending = mayWin && _rivals.BarsQuorum && lackedQuorum;
-        mayWin &= !isContending;
-        var hasAllVotes = mayWin && _missingVotes.Count == 0;
+        var isBlockedOnlyByRival = mayWin && _rivals.BarsQuorum && lackedQuorum;
+        mayWin &= !isBlockedOnlyByRival;
+        var hasAllVotes = mayWin && _awaitedWitnessStores.Count == 0;
         if (CanEndWaitForAll(View, hasAllVotes)) IsWaiting = false;
 
         // The decision is pending while a node that has had quorum until now waits for the witness's vote.
@@ -392,7 +392,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
         var witness = _context?.Configuration.Quorum.Witness;
         var isPending = _voteWait.Update(View.Id, IsQuorate, lacksOnlyWitnessVote, witness, effects);
         PublishDecision(new QuorumDecided(View, !IsWaiting && hasAllVotes) { IsPending = isPending }, effects);
-        PublishServiceState(View, isPending, isContending, effects);
+        PublishServiceState(View, isPending, isBlockedOnlyByRival, effects);
 
         // Request the witness's vote only if this view can use it, because the grant bars the other side.
         if (_unsentVoteRequest is null || !mayWin || MustWaitForAll(View)) return;
@@ -416,7 +416,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     /// <summary>Whether wait-for-all would go on even if the view got the witness's vote.</summary>
     private bool MustWaitForAll(View view) => IsWaiting && !AreAllNodesPresentOrOff(view) && !MayStartAlone(view);
 
-    private bool AreAllNodesPresentOrOff(View view) => (view.Nodes | NodesWithoutDaemon).Contains(_configured);
+    private bool AreAllNodesPresentOrOff(View view) => (view.Nodes | NodesWithoutDaemon).Contains(_configuredNodes);
 
     /// <summary>Whether this is a two-node cluster in which a node need not wait for its peer.</summary>
     private bool MayStartAlone(View view) => PairRules.MayStartAlone(_context?.Configuration.Quorum, view.Level);
@@ -425,11 +425,11 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     /// Raises any change of the state by which rivals decide which side runs. This node is contending if only a rival
     /// keeps it from quorum.
     /// </summary>
-    private void PublishServiceState(View view, bool isPending, bool isContending, Effects effects)
+    private void PublishServiceState(View view, bool isPending, bool isBlockedOnlyByRival, Effects effects)
     {
         var service = ServiceState.Idle;
         if (IsQuorate || isPending) service = ServiceState.Serving;
-        else if (isContending && !MustWaitForAll(view)) service = ServiceState.Contending;
+        else if (isBlockedOnlyByRival && !MustWaitForAll(view)) service = ServiceState.Contending;
         if (service == _reportedService) return;
         _reportedService = service;
         effects.Raise(new ServiceChanged(service));
@@ -458,7 +458,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
     {
         var membersWithData = view.Nodes - view.Newcomers;
         var mayFoundCluster = membersWithData.IsEmpty && _started?.Generation is null;
-        return mayFoundCluster || view.Nodes == _configured ? view.Nodes : membersWithData;
+        return mayFoundCluster || view.Nodes == _configuredNodes ? view.Nodes : membersWithData;
     }
 
     /// <summary>Tells the members that this node has finished wait-for-all, which ends their wait too.</summary>

@@ -18,7 +18,7 @@ internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Membe
     /// Whether the present nodes would lose quorum through a configuration change. An added node has an empty disk, so
     /// its vote counts only if no node is missing.
     /// </summary>
-    public static bool IsLostByChange(
+    public static bool WouldChangeCostQuorum(
         ClusterConfiguration current, ClusterConfiguration next, ViewQuorum? rules, NodeSet present)
     {
         var stayingNodes = current.MemberNodes & next.MemberNodes;

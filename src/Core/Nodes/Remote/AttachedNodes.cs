@@ -43,7 +43,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private NodeSet _dismissed;
 
     // Whether the view must be replaced, because contact with one of its remote nodes or messages to it were lost.
-    private bool _needsNewView;
+    private bool _hasLostRemoteContact;
 
     // When the view's remote nodes must have accepted it; null until Attach has been sent.
     private Instant? _attachDeadline;
@@ -66,7 +66,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 _dismissed = dismissed.Nodes;
                 break;
             case PeerStuck stuck:
-                _needsNewView |= _lastDecision?.View.Remotes.Contains(stuck.Node) == true;
+                _hasLostRemoteContact |= _lastDecision?.View.Remotes.Contains(stuck.Node) == true;
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided, effects);
@@ -128,7 +128,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         Invariant.That(view.Contains(self) && configuration.RemoteNodes.Contains(view.Remotes));
         if (view.Id != _lastDecision?.View.Id)
         {
-            _needsNewView = false;
+            _hasLostRemoteContact = false;
             _attachDeadline = null;
         }
         _lastDecision = decided;
@@ -141,14 +141,14 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private void ResendAttach(View view, AttachDue timer, Effects effects)
     {
         Invariant.That(view.Coordinator == self && _attachDeadline is not null);
-        var behind = NodeSet.Empty;
+        var unconfirmedNodes = NodeSet.Empty;
         foreach (var node in view.Remotes)
         {
             var beacon = _connectivity?.Said.ElementAtOrDefault(node.Index)?.Beacon ?? 0;
-            if (ViewId.FromPacked(beacon).CompareTo(view.Id) < 0) behind += node;
+            if (ViewId.FromPacked(beacon).CompareTo(view.Id) < 0) unconfirmedNodes += node;
         }
-        if (behind.IsEmpty) return;
-        effects.Send(behind, new Attach(view));
+        if (unconfirmedNodes.IsEmpty) return;
+        effects.Send(unconfirmedNodes, new Attach(view));
         effects.After(configuration.Timing.Join, timer);
     }
 
@@ -166,18 +166,18 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         var nodes = FindAttachableNodes(connectivity, coordinatedView);
         var membersToDemote = _handoverPolicy.FindMembersToDemote(now, connectivity, coordinatedView, effects);
         var request = _lastRequest with { Nodes = nodes, Yielding = membersToDemote };
-        var isOutdated = coordinatedView is { Level: >= FeatureLevel.RemoteNodes }
-            && (_needsNewView || nodes != coordinatedView.Remotes || !membersToDemote.IsEmpty);
+        var isCoordinatedViewOutdated = coordinatedView is { Level: >= FeatureLevel.RemoteNodes }
+            && (_hasLostRemoteContact || nodes != coordinatedView.Remotes || !membersToDemote.IsEmpty);
 
         // The view that membership must replace; null if there is none. Each view is named only once.
-        var outdated = isOutdated ? coordinatedView : FindViewWithLostRemote(connectivity);
-        if (outdated is not null && outdated.Id != _lastRequest.Outdated && now >= _nextViewRequestAt)
+        var viewToReplace = isCoordinatedViewOutdated ? coordinatedView : FindViewWithLostRemote(connectivity);
+        if (viewToReplace is not null && viewToReplace.Id != _lastRequest.Outdated && now >= _nextViewRequestAt)
         {
             // Request at most one view per heartbeat. The next view may be proposed by a member with other contacts,
             // and be outdated at once.
             _nextViewRequestAt = now + configuration.Timing.Heartbeat;
             effects.After(configuration.Timing.Heartbeat, LookDue.Instance);
-            request = request with { Outdated = outdated.Id };
+            request = request with { Outdated = viewToReplace.Id };
         }
 
         if (request != _lastRequest)
@@ -243,7 +243,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             var isOverdue = _attachDeadline is { } deadline && now >= deadline;
             if (hasLostContact || asksForNewView || _rivals.HasNewerRivalView(heartbeat, view))
             {
-                _needsNewView = true;
+                _hasLostRemoteContact = true;
             }
             else if (hasConfirmed)
             {

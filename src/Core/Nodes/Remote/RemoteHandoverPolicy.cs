@@ -38,8 +38,8 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
     public NodeSet FindMembersToDemote(Instant now, Connectivity connectivity, View? coordinatedView, Effects effects)
     {
         Invariant.That(coordinatedView is null || coordinatedView.Coordinator == connectivity.Self);
-        var better = coordinatedView is null ? NodeSet.Empty : FindBetterCoordinators(connectivity, coordinatedView);
-        if (coordinatedView is null || better.IsEmpty)
+        var betterCoordinators = coordinatedView is null ? NodeSet.Empty : FindBetterCoordinators(connectivity, coordinatedView);
+        if (coordinatedView is null || betterCoordinators.IsEmpty)
         {
             _betterMemberSince = null;
             return NodeSet.Empty;
@@ -57,8 +57,8 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
         _nextHandoverAt = now + new TimeSpan(TokensBetweenHandovers * configuration.Timing.Token.Ticks);
 
         // If this node were among the better members, it would lead again.
-        Invariant.That(coordinatedView.Nodes.Contains(better) && !better.Contains(connectivity.Self));
-        return coordinatedView.Nodes - better;
+        Invariant.That(coordinatedView.Nodes.Contains(betterCoordinators) && !betterCoordinators.Contains(connectivity.Self));
+        return coordinatedView.Nodes - betterCoordinators;
     }
 
     /// <summary>
@@ -78,12 +78,12 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
         {
             // Find the members that the remote node hears, according to its last heartbeat. If this node does not get
             // those heartbeats, assume that it hears all members. Then keep the members that hear it in return.
-            var contacts = connectivity.Hears.Contains(remote)
+            var membersInContact = connectivity.Hears.Contains(remote)
                 ? members & connectivity.Said[remote.Index].Hears
                 : members;
-            contacts = contacts.Where(member => connectivity.Said[member.Index].Hears.Contains(remote));
-            var isHealthy = votes.IsMajority(contacts) || quorum?.Decide(contacts) is { IsLost: false };
-            if (isHealthy) candidates &= contacts;
+            membersInContact = membersInContact.Where(member => connectivity.Said[member.Index].Hears.Contains(remote));
+            var isHealthy = votes.IsMajority(membersInContact) || quorum?.Decide(membersInContact) is { IsLost: false };
+            if (isHealthy) candidates &= membersInContact;
         }
 
         if (candidates.Contains(connectivity.Self)) return NodeSet.Empty;

@@ -16,7 +16,7 @@ internal sealed class RouterState(string address, Instant lastReplyAt)
 
     // One bit per ping, set if it was missed. The lowest bit is the newest.
     private uint _missedBits;
-    private int _missedInRow;
+    private int _uncappedMissesInRow;
 
     // The last ping, until its reply arrives.
     private (long Id, Instant At)? _pendingPing;
@@ -35,7 +35,7 @@ internal sealed class RouterState(string address, Instant lastReplyAt)
     public int MissesUntilDead { get; set; } = MinMissesUntilDead;
 
     // Capped, because MissesUntilDead may have been lowered since the misses were counted.
-    private int MissedInRow => Math.Min(_missedInRow, MissesUntilDead);
+    private int CappedMissesInRow => Math.Min(_uncappedMissesInRow, MissesUntilDead);
 
     /// <summary>Records a new ping. The previous one counts as missed if it is still unanswered.</summary>
     public void OnPingSent(Instant now, long id)
@@ -64,7 +64,7 @@ internal sealed class RouterState(string address, Instant lastReplyAt)
         address,
         Condition,
         Silence: now - lastReplyAt,
-        Suspicion: 100 * MissedInRow / MissesUntilDead,
+        Suspicion: 100 * CappedMissesInRow / MissesUntilDead,
         // Count the misses among the last WindowLength pings, by shifting the older bits out of the 32-bit word.
         Missed: BitOperations.PopCount(_missedBits << (32 - HeartbeatHistory.WindowLength)),
         IsPortClosed: false,
@@ -81,14 +81,14 @@ internal sealed class RouterState(string address, Instant lastReplyAt)
     private void RecordResult(bool isAnswered)
     {
         _missedBits = _missedBits << 1 | (isAnswered ? 0u : 1u);
-        _missedInRow = isAnswered ? 0 : MissedInRow + 1;
+        _uncappedMissesInRow = isAnswered ? 0 : CappedMissesInRow + 1;
         var answeredInRow = BitOperations.TrailingZeroCount(_missedBits);
         Condition = Condition switch
         {
-            _ when MissedInRow == MissesUntilDead => PeerCondition.Dead,
+            _ when CappedMissesInRow == MissesUntilDead => PeerCondition.Dead,
 
             // A router that has never answered is dead after the minimum number of misses.
-            PeerCondition.Unknown when MissedInRow == MinMissesUntilDead => PeerCondition.Dead,
+            PeerCondition.Unknown when CappedMissesInRow == MinMissesUntilDead => PeerCondition.Dead,
 
             // A dead router must answer several pings in a row before it is alive again.
             PeerCondition.Dead when !isAnswered => PeerCondition.Dead,
@@ -97,7 +97,7 @@ internal sealed class RouterState(string address, Instant lastReplyAt)
 
             // Otherwise one reply makes a router alive, and two misses in a row make it suspect.
             _ when isAnswered => PeerCondition.Alive,
-            PeerCondition.Alive when MissedInRow > 1 => PeerCondition.Suspect,
+            PeerCondition.Alive when CappedMissesInRow > 1 => PeerCondition.Suspect,
             _ => Condition,
         };
         Invariant.That(!IsReachable || _roundTrip is not null);

@@ -117,9 +117,9 @@ public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent
         // minimum number of misses applies.
         var pingsInTokenRoundedUp = (timing.Token.Ticks - 1) / PingInterval.Ticks + 1;
         var pingsToOutlastToken = pingsInTokenRoundedUp + 1;
-        var missesPerToken = timing.UsesFastDetection ? 0 : (int)Math.Min(pingsToOutlastToken, MaxPingsInToken);
+        var missesForToken = timing.UsesFastDetection ? 0 : (int)Math.Min(pingsToOutlastToken, MaxPingsInToken);
         foreach (var router in _routers)
-            router.MissesUntilDead = Math.Max(RouterState.MinMissesUntilDead, missesPerToken);
+            router.MissesUntilDead = Math.Max(RouterState.MinMissesUntilDead, missesForToken);
         if (!_isTimerSet && _routers.Length > 0) PingAll(now, effects);
     }
 

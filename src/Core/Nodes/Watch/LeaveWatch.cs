@@ -70,7 +70,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private LeaveStepTold _currentStep = new(LeaveStep.Staying, Number: 0);
 
     // The shortest timeout of the pending commands; null while no command waits for clients.
-    private TimeSpan? _timeout;
+    private TimeSpan? _commandTimeout;
     private bool _lacksQuorum;
 
     /// <summary>How many clients watch.</summary>
@@ -84,7 +84,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         select _currentStep.Step == LeaveStep.Validate ? AsksClientFinding.Of(client) : AwaitsClientFinding.Of(client);
 
     /// <summary>Whether a command to leave is waiting for the watchers.</summary>
-    private bool IsConsulting => _timeout is not null;
+    private bool IsConsulting => _commandTimeout is not null;
 
     public void Step(in Input input, Effects effects)
     {
@@ -108,7 +108,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
             case LeaveProgress progress:
                 ReceivePeerMessage(input.From, progress.View, progress, effects);
                 break;
-            case LeaveStepOverdue overdue when overdue.Number == _currentStep.Number && _timeout is not null:
+            case LeaveStepOverdue overdue when overdue.Number == _currentStep.Number && _commandTimeout is not null:
                 OnStepOverdue(effects);
                 break;
             case QuorumDecided decided:
@@ -125,7 +125,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 break;
         }
 
-        Invariant.That((_timeout is null) == (_pendingWatchers.Count == 0));
+        Invariant.That((_commandTimeout is null) == (_pendingWatchers.Count == 0));
     }
 
     private void OnCallEnded(CallEnded ended, Effects effects)
@@ -181,8 +181,8 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
         var isAlreadyLeaving = !IsConsulting && _currentStep.Step != LeaveStep.Staying;
         if (isAlreadyLeaving) return;
         var commandTimeout = proposed.Patience;
-        var isShorter = _timeout is null || commandTimeout < _timeout;
-        if (isShorter) _timeout = commandTimeout;
+        var isShorter = _commandTimeout is null || commandTimeout < _commandTimeout;
+        if (isShorter) _commandTimeout = commandTimeout;
 
         // A further command can only move the consultation forward, from Validate to Start, or shorten its timeout.
         var step = proposed.MayBeVetoed ? LeaveStep.Validate : LeaveStep.Start;
@@ -237,7 +237,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 break;
             case LeaveWatched { IsWatched: true } watched:
                 AddWatcher(GetPeerWatcher(from), watched.Program, effects);
-                MarkFinished(GetPeerWatcher(from), number: watched.Finished, watched.Veto, effects);
+                MarkFinished(GetPeerWatcher(from), stepNumber: watched.Finished, watched.Veto, effects);
                 break;
             default:
                 // The message is a LeaveWatched which reports that no client of the peer watches any more.
@@ -269,10 +269,10 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     /// Records that a watcher has finished the step with the given number. A non-empty veto aborts the leave, but only
     /// in the step <c>Validate</c>.
     /// </summary>
-    private void MarkFinished(Watcher watcher, ulong number, string veto, Effects effects)
+    private void MarkFinished(Watcher watcher, ulong stepNumber, string veto, Effects effects)
     {
-        if (number != _currentStep.Number || !_pendingWatchers.Remove(watcher)) return;
-        Invariant.That(_timeout is not null);
+        if (stepNumber != _currentStep.Number || !_pendingWatchers.Remove(watcher)) return;
+        Invariant.That(_commandTimeout is not null);
         if (veto == "" || _currentStep.Step != LeaveStep.Validate)
         {
             AdvanceIfFinished(effects);
@@ -301,9 +301,9 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
     private void StartStepTimer(Effects effects)
     {
-        Invariant.That(_timeout is not null);
+        Invariant.That(_commandTimeout is not null);
         var divisor = _currentStep.Step == LeaveStep.Validate ? ValidateTimeoutDivisor : StartTimeoutDivisor;
-        var ticks = _timeout.GetValueOrDefault().Ticks / divisor;
+        var ticks = _commandTimeout.GetValueOrDefault().Ticks / divisor;
         effects.After(new TimeSpan(Math.Min(ticks, MaxStepTimeout.Ticks)), new LeaveStepOverdue(_currentStep.Number));
     }
 
@@ -319,7 +319,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     private void RaiseDecision(string veto, Effects effects)
     {
         Invariant.That((veto == "") == (_currentStep.Step == LeaveStep.Start));
-        _timeout = null;
+        _commandTimeout = null;
         _pendingWatchers.Clear();
         effects.Raise(new LeaveDecided(veto));
     }
@@ -352,5 +352,5 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
     /// Replaces control characters with spaces, because a client's text is shown in an administrator's terminal.
     /// </summary>
     private static string ToSingleLine(string text) =>
-        string.Concat(text.Select(static each => char.IsControl(each) ? ' ' : each));
+        string.Concat(text.Select(static character => char.IsControl(character) ? ' ' : character));
 }

@@ -26,13 +26,13 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     private PeerEvidence?[] _evidenceByNode = new PeerEvidence?[node.Configuration.AllNodes.IndexLimit];
 
     public IEnumerable<StatusValue> Status =>
-        from peer in Peers where !peer.IsWell select new StatusValue(peer.Node, Text: peer.Verdict);
+        from peer in PeerAssessments where !peer.IsWell select new StatusValue(peer.Node, Text: peer.Verdict);
 
     /// <summary>
     /// The latest assessment of each peer that is still configured. The peer's name must still have the same node
     /// index, because a node that was removed and added again has the same name and another index.
     /// </summary>
-    internal IEnumerable<PeerEvidence> Peers =>
+    internal IEnumerable<PeerEvidence> PeerAssessments =>
         _evidenceByNode.Where(
             (peer, index) => peer is not null && node.Configuration.FindNode(peer.Node)?.Index == index)
             .OfType<PeerEvidence>();
@@ -72,7 +72,7 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
     {
         Invariant.That(!_watchers.Contains(watch.Call));
         _watchers.Add(watch.Call);
-        effects.Answer(watch.Call, new LivenessTold([.. Peers]), isLast: false);
+        effects.Answer(watch.Call, new LivenessTold([.. PeerAssessments]), isLast: false);
     }
 }
 

@@ -59,19 +59,19 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     }
 
     /// <summary>Handles a local client's reply to a peer's step. The first veto is passed on at once.</summary>
-    public void OnFinished(ClientCall watch, FinishLeaveStep finish, Effects effects)
+    public void OnFinished(ClientCall watchCall, FinishLeaveStep finish, Effects effects)
     {
         Invariant.That(finish.Node != "");
         foreach (var (peer, step) in _openSteps)
         {
-            if (step.Notification.Number != finish.Number || !step.PendingClients.Contains(watch)) continue;
+            if (step.Notification.Number != finish.Number || !step.PendingClients.Contains(watchCall)) continue;
             if (finish.Veto != "" && step is { Notification.Step: LeaveStep.Validate, Veto: null })
             {
-                step.Veto = (_clients[watch], finish.Veto);
+                step.Veto = (_clients[watchCall], finish.Veto);
                 ReportToPeers(NodeSet.Of(peer), effects);
             }
 
-            MarkFinished(peer, step, watch, effects);
+            MarkFinished(peer, step, watchCall, effects);
         }
     }
 
@@ -79,19 +79,19 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     public void OnProgress(NodeId from, LeaveProgress progress, Effects effects)
     {
         Invariant.That(progress.View == view?.Id);
-        var last = _openSteps.GetValueOrDefault(from);
-        var isAlreadyHandled = last is not null && last.NumberAtPeer >= progress.Number;
+        var previousStep = _openSteps.GetValueOrDefault(from);
+        var isAlreadyHandled = previousStep is not null && previousStep.NumberAtPeer >= progress.Number;
         if (_clients.Count == 0 || isAlreadyHandled) return;
         _openSteps.Remove(from);
 
         // Only Start continues an open step. Any other step means that the peer's previous leave was aborted.
-        if (last is not null && progress.Step != LeaveStep.Start)
-            NotifyClients(LeaveStep.Aborted, last.Notification.Node, effects);
+        if (previousStep is not null && progress.Step != LeaveStep.Start)
+            NotifyClients(LeaveStep.Aborted, previousStep.Notification.Node, effects);
 
         // Only these two steps need replies from the clients.
         if (progress.Step is not (LeaveStep.Validate or LeaveStep.Start)) return;
-        var response = NotifyClients(progress.Step, node.Configuration.NameOf(from), effects);
-        _openSteps.Add(from, new OpenStep(response, progress.Number, [.. _clients.Keys]));
+        var notification = NotifyClients(progress.Step, node.Configuration.NameOf(from), effects);
+        _openSteps.Add(from, new OpenStep(notification, progress.Number, [.. _clients.Keys]));
         ReportToPeers(NodeSet.Of(from), effects);
     }
 
@@ -116,10 +116,10 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     /// Records that a client has finished a step. Only the last few replies are reported to the peer, because many
     /// clients would flood the link.
     /// </summary>
-    private void MarkFinished(NodeId peer, OpenStep step, ClientCall watch, Effects effects)
+    private void MarkFinished(NodeId peer, OpenStep step, ClientCall watchCall, Effects effects)
     {
         Invariant.That(_clients.Count > 0);
-        if (step.PendingClients.Remove(watch) && step.PendingClients.Count < ReportThreshold)
+        if (step.PendingClients.Remove(watchCall) && step.PendingClients.Count < ReportThreshold)
             ReportToPeers(NodeSet.Of(peer), effects);
     }
 
@@ -127,9 +127,9 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
     {
         Invariant.That(peer != "" && step != LeaveStep.Staying);
         _lastStepNumber++;
-        var response = new LeaveStepTold(step, _lastStepNumber, peer);
-        foreach (var call in _clients.Keys) effects.Answer(call, response, isLast: false);
-        return response;
+        var notification = new LeaveStepTold(step, _lastStepNumber, peer);
+        foreach (var call in _clients.Keys) effects.Answer(call, notification, isLast: false);
+        return notification;
     }
 
     /// <summary>
@@ -140,17 +140,17 @@ internal sealed class PeerLeaveRelay(ComponentContext node, View? view)
         foreach (var peer in peers)
         {
             Invariant.That(view is not null);
-            var watched = new LeaveWatched(
+            var baseReport = new LeaveWatched(
                 view.Id, IsWatched: _clients.Count > 0, Program: _clients.Values.FirstOrDefault(""));
 
             // Program is a client's name, and Finished is the peer's number of the step that is answered.
             var report = _openSteps.GetValueOrDefault(peer) switch
             {
-                null => watched,
+                null => baseReport,
                 { Veto: var (client, reason) } step =>
-                    watched with { Program = client, Finished = step.NumberAtPeer, Veto = reason },
-                { PendingClients.Count: 0 } step => watched with { Finished = step.NumberAtPeer },
-                var step => watched with { Program = _clients[step.PendingClients.Min] },
+                    baseReport with { Program = client, Finished = step.NumberAtPeer, Veto = reason },
+                { PendingClients.Count: 0 } step => baseReport with { Finished = step.NumberAtPeer },
+                var step => baseReport with { Program = _clients[step.PendingClients.Min] },
             };
             effects.Send(peer, report);
         }

@@ -25,10 +25,10 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     {
         get
         {
-            if (!IsQuorate || _builtInQuorum?.Quorum is not { } quorum) return false;
+            if (!IsQuorate || _builtInQuorum?.QuorumRules is not { } quorum) return false;
             var doConfigurationsDiffer = quorum.Target is null;
             if (doConfigurationsDiffer) return true;
-            return quorum.ReachableTarget is { } next && quorum.InForce.Any(each => each != next);
+            return quorum.ReachableTarget is { } next && quorum.InForce.Any(electorate => electorate != next);
         }
     }
 
@@ -37,7 +37,7 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     /// members explains most. Outcomes are ordered from worst to best. A view without electorates uses the majority.
     /// </summary>
     private Electorate DecidingElectorate => field ??=
-        _builtInQuorum?.Quorum?.InForce.MinBy(each => each.Decide(_members, _cluster).Outcome)
+        _builtInQuorum?.QuorumRules?.InForce.MinBy(electorate => electorate.Decide(_members, _cluster).Outcome)
         ?? Electorate.CreateMajorityOnly(_cluster);
 
     /// <summary>The name of the rule or plug-in that made the last decision.</summary>
@@ -45,7 +45,7 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     {
         null => stack.Kinds.First(kind => kind.Role == NodeQuorum.Majority.Role).Name, // The plug-in's own name.
         { IsWaiting: true } => "wait-for-all",
-        { Quorum: null } => PairRules.HalfHasQuorum(_cluster) && _members.Count == 1 ? "two-node" : "majority",
+        { QuorumRules: null } => PairRules.HalfHasQuorum(_cluster) && _members.Count == 1 ? "two-node" : "majority",
         _ => ElectorateRuleName,
     };
 
@@ -91,12 +91,12 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
     /// <summary>Describes the arbiter or quorum disk; null if none is configured.</summary>
     private WitnessReport? BuildWitnessReport()
     {
-        if (stack.Components.OfType<WitnessClient>().FirstOrDefault()?.Link is not { } link) return null;
+        if (stack.Components.OfType<WitnessClient>().FirstOrDefault()?.ConfiguredLink is not { } link) return null;
         var device = _cluster.Quorum.Device;
         var disk = _cluster.Quorum.Disk;
 
         // The witness is enrolled if it has the identity that every electorate in force expects.
-        var isEnrolled = _builtInQuorum?.Quorum?.InForce.All(each => link.CanVoteAs(each.Identity)) == true;
+        var isEnrolled = _builtInQuorum?.QuorumRules?.InForce.All(each => link.CanVoteAs(each.Identity)) == true;
         var name = Truncate(device?.Arbiter.Host ?? string.Join(", ", disk?.Devices ?? []));
         var fault = Truncate(string.Join("; ", link.Findings.Select(each => each.Text)));
         return new WitnessReport(IsDisk: disk is not null, name, link.IsReached, isEnrolled, fault);
@@ -110,10 +110,10 @@ internal sealed class QuorumReportBuilder(Stack stack, QuorumDecided? decided)
         if (_builtInQuorum is null || !IsQuorate || losesNoMember) return LossEffect.Unknown;
 
         // Under two-node the survivor keeps quorum, but must first fence its peer if fencing is enabled.
-        if (PairRules.HalfHasQuorum(_cluster) && _builtInQuorum.Quorum is null && !remaining.IsEmpty)
+        if (PairRules.HalfHasQuorum(_cluster) && _builtInQuorum.QuorumRules is null && !remaining.IsEmpty)
             return _cluster.Properties.FencingEnabled ? LossEffect.NeedsFencing : LossEffect.KeepsQuorum;
         var ruling =
-            _builtInQuorum.Quorum?.PredictNextRuling(remaining) ?? DecidingElectorate.Decide(remaining, _cluster);
+            _builtInQuorum.QuorumRules?.PredictNextRuling(remaining) ?? DecidingElectorate.Decide(remaining, _cluster);
 
         // A witness that this node does not reach may still vote, because another member may reach it.
         var mayWitnessVote = witness is { IsEnrolled: true } or { IsReached: false };

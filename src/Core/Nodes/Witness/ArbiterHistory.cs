@@ -46,29 +46,29 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
     public VoteVerdict AnswerPoll(Instant now, NodeId node, VotePoll poll, Effects effects)
     {
         var report = poll.Report;
-        var updated = Record;
+        var updatedRecord = Record;
         LastPollAt = now;
 
         // The rival is the id of a younger process that polls as the same node and may be a clone, or zero.
         var (refusal, rival) = _cloneDetector.OnPoll(now, node, poll);
-        if (refusal is { } outcome) return new VoteVerdict(report.View, updated.Identity, outcome);
+        if (refusal is { } outcome) return new VoteVerdict(report.View, updatedRecord.Identity, outcome);
 
         // A history that has no cluster identity yet adopts the identity in the report.
-        if (updated.Owner == 0 && Matches(report)) updated = updated with { Owner = report.Cluster };
+        if (updatedRecord.Owner == 0 && Matches(report)) updatedRecord = updatedRecord with { Owner = report.Cluster };
 
         // A report of quorum puts a new history in service, and may revive a superseded one.
         if (report.State == PartitionState.Quorate && (!IsSuperseded || IsRevivedBy(poll)))
-            updated = updated with { Standing = VoteStanding.Served, Founders = NodeSet.Empty };
+            updatedRecord = updatedRecord with { Standing = VoteStanding.Served, Founders = NodeSet.Empty };
         _contest.OnReport(now, node, report, poll.Terms);
-        var verdict = updated.Standing == VoteStanding.Superseded
-            ? new VoteVerdict(report.View, updated.Identity, VoteOutcome.OlderGeneration)
-            : _contest.JudgeClaim(now, node, updated.Ledger, updated.Identity, poll.Terms);
+        var verdict = updatedRecord.Standing == VoteStanding.Superseded
+            ? new VoteVerdict(report.View, updatedRecord.Identity, VoteOutcome.OlderGeneration)
+            : _contest.JudgeClaim(now, node, updatedRecord.Ledger, updatedRecord.Identity, poll.Terms);
         if (verdict.Outcome == VoteOutcome.Granted)
-            updated = updated with { Ledger = updated.Ledger.WithGrant(report) };
-        if (updated != Record)
+            updatedRecord = updatedRecord with { Ledger = updatedRecord.Ledger.WithGrant(report) };
+        if (updatedRecord != Record)
         {
-            Record = updated;
-            effects.Write(updated);
+            Record = updatedRecord;
+            effects.Write(updatedRecord);
         }
         return verdict with { Rival = rival };
     }
@@ -78,33 +78,33 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
     /// superseded, so that the nodes declared lost get no vote whatever the two generation numbers are. A restore or a
     /// new cluster changes nothing.
     /// </summary>
-    public void OnOtherHistoryFounded(PartitionReport other, Effects effects)
+    public void OnOtherHistoryFounded(PartitionReport otherReport, Effects effects)
     {
-        var isRecovery = IsRecoveryOfThisHistory(other);
+        var isRecovery = IsRecoveryOfThisHistory(otherReport);
         if (!isRecovery || IsSuperseded) return;
 
         // The parent is the generation from which the other history was recovered. Only the parent records the
         // founders, which are the nodes that made the recovery.
-        var isParent = Record.Ledger.Generation == other.Provenance?.Parent;
-        var founders = isParent ? other.Members : NodeSet.Empty;
+        var isParent = Record.Ledger.Generation == otherReport.Provenance?.Parent;
+        var founders = isParent ? otherReport.Members : NodeSet.Empty;
         Record = Record with { Standing = VoteStanding.Superseded, Founders = founders };
         effects.Write(Record);
     }
 
-    private bool IsRecoveryOfThisHistory(PartitionReport other)
+    private bool IsRecoveryOfThisHistory(PartitionReport otherReport)
     {
         var generation = Record.Ledger.Generation;
 
         // Release 0.2.0 sends no provenance, which would tell a recovery from a restore and name the recovered
         // generation. So any later generation counts as a recovery, if this history has no identity either.
         var hasClusterIdentity = Record.Owner != 0;
-        if (other.Provenance is not { } provenance) return !hasClusterIdentity && generation < other.Generation;
+        if (otherReport.Provenance is not { } provenance) return !hasClusterIdentity && generation < otherReport.Generation;
 
         // Without an identity to compare, the other history must name this very generation as its parent. It must not
         // be original, because an original cluster has always had an identity, and so cannot descend from this history.
         if (!hasClusterIdentity) return generation == provenance.Parent && !provenance.IsOriginal;
         var isRecovered = provenance.Parent is not null;
-        return Record.Owner == other.Cluster && isRecovered;
+        return Record.Owner == otherReport.Cluster && isRecovered;
     }
 
     /// <summary>

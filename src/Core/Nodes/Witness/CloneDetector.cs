@@ -28,13 +28,13 @@ internal sealed class CloneDetector
     private readonly List<Process> _processes = [];
 
     /// <summary>Returns the nodes that have a known clone with an unexpired lease.</summary>
-    public NodeSet GetClonedNodes(Instant now) => _processes.Where(each => each.IsClone && now < each.ExpiresAt)
-        .Aggregate(NodeSet.Empty, (all, each) => all + each.Node);
+    public NodeSet GetClonedNodes(Instant now) => _processes.Where(process => process.IsClone && now < process.ExpiresAt)
+        .Aggregate(NodeSet.Empty, (all, process) => all + process.Node);
 
     /// <summary>Ends the leases of the node's processes.</summary>
     public void OnDisconnected(NodeId node)
     {
-        foreach (var each in _processes.Where(each => each.Node == node)) each.ExpiresAt = default;
+        foreach (var process in _processes.Where(process => process.Node == node)) process.ExpiresAt = default;
     }
 
     /// <summary>Records a poll, and checks whether its process is the legitimate one for its node.</summary>
@@ -46,7 +46,7 @@ internal sealed class CloneDetector
     {
         // A node of release 0.2.0 sends no process id, so its clones cannot be detected.
         if (poll.Report.Provenance is not { Process: not 0 and var id }) return (null, 0);
-        var sender = _processes.Find(each => each.Node == node && each.Id == id)
+        var sender = _processes.Find(process => process.Node == node && process.Id == id)
             ?? AddProcess(new Process(node, id, now - TimeSpan.FromMilliseconds(poll.AgeMs)));
         sender.Report = poll.Report;
         sender.LastPollAt = now;
@@ -54,18 +54,18 @@ internal sealed class CloneDetector
         if (sender.IsClone && IsStillClone(now, sender, poll.Terms)) return (VoteOutcome.Copy, 0);
         sender.IsClone = false;
 
-        var others = _processes.FindAll(each => each.Node == node && each != sender && !each.IsClone);
+        var others = _processes.FindAll(process => process.Node == node && process != sender && !process.IsClone);
 
         // An older process of this node is still polling, so it is not yet known whether the sender is a clone. A poll
         // without a claim is merely acknowledged (Noted).
-        if (others.Exists(each => each.StartedAt < sender.StartedAt && now < each.ExpiresAt))
+        if (others.Exists(process => process.StartedAt < sender.StartedAt && now < process.ExpiresAt))
             return (poll.Report.Claim is null ? VoteOutcome.Noted : VoteOutcome.Deferred, 0);
 
         // Only younger processes can be clones of the sender. If the poll repeats the id of one, which the sender has
         // learnt from an earlier answer, the two have run at the same time, and the younger one is a clone.
-        others.RemoveAll(each => each.StartedAt < sender.StartedAt);
-        if (others.Find(each => each.Id == poll.Rival) is { } provenClone) provenClone.IsClone = true;
-        var latestRival = others.Where(each => !each.IsClone).MaxBy(each => each.LastPollAt);
+        others.RemoveAll(process => process.StartedAt < sender.StartedAt);
+        if (others.Find(process => process.Id == poll.Rival) is { } provenClone) provenClone.IsClone = true;
+        var latestRival = others.Where(process => !process.IsClone).MaxBy(process => process.LastPollAt);
         return (null, latestRival?.Id ?? 0);
     }
 
@@ -77,21 +77,21 @@ internal sealed class CloneDetector
     /// </summary>
     private bool IsStillClone(Instant now, Process sender, VoteTerms terms)
     {
-        var originals = _processes.FindAll(each => !each.IsClone && now - each.LastPollAt < SuccessionDelay);
+        var originals = _processes.FindAll(process => !process.IsClone && now - process.LastPollAt < SuccessionDelay);
         var timeout = TimeSpan.FromMilliseconds(terms.TimeoutMs);
         if (originals.Count == 0) return false;
-        var isOriginalAlive = originals.Exists(each => each.Node == sender.Node && now - each.LastPollAt < timeout);
+        var isOriginalAlive = originals.Exists(process => process.Node == sender.Node && now - process.LastPollAt < timeout);
         if (isOriginalAlive) return true;
         var isAcceptedByOriginal =
-            originals.Exists(each => now < each.ExpiresAt && each.Report?.HasQuorumWith(sender.Report) == true);
+            originals.Exists(process => now < process.ExpiresAt && process.Report?.HasQuorumWith(sender.Report) == true);
         return !isAcceptedByOriginal;
     }
 
     private Process AddProcess(Process next)
     {
-        var processesOfNode = _processes.FindAll(each => each.Node == next.Node);
+        var processesOfNode = _processes.FindAll(process => process.Node == next.Node);
         if (processesOfNode.Count == MaxProcessesPerNode
-            && processesOfNode.MinBy(each => each.LastPollAt) is { } oldest) _processes.Remove(oldest);
+            && processesOfNode.MinBy(process => process.LastPollAt) is { } oldest) _processes.Remove(oldest);
         _processes.Add(next);
         return next;
     }

@@ -41,7 +41,7 @@ internal sealed class DiskTenantTracker(NodeId self)
     private Instant _anyChangedAt;
 
     // When the foreign tenant was first seen or last active.
-    private Instant _foreignUsedAt;
+    private Instant _foreignActiveAt;
 
     public Tenant Tenant { get; private set; }
 
@@ -57,22 +57,22 @@ internal sealed class DiskTenantTracker(NodeId self)
             _ownChangedAt = now;
             _anyChangedAt = now;
         }
-        var changed = sectors.Where((each, i) => each?.Beat != _previousSectors.ElementAtOrDefault(i)?.Beat)
+        var changedSectors = sectors.Where((sector, i) => sector?.Beat != _previousSectors.ElementAtOrDefault(i)?.Beat)
             .OfType<QuorumSector>().ToArray();
         var ownSector = sectors.ElementAtOrDefault(self.Index);
-        var isOwnChanged = ownSector?.Beat != _previousSectors.ElementAtOrDefault(self.Index)?.Beat;
+        var hasOwnSectorChanged = ownSector?.Beat != _previousSectors.ElementAtOrDefault(self.Index)?.Beat;
         _previousSectors = sectors;
-        if (changed.Length > 0) _anyChangedAt = now;
-        if (isOwnChanged) _ownChangedAt = now;
+        if (changedSectors.Length > 0) _anyChangedAt = now;
+        if (hasOwnSectorChanged) _ownChangedAt = now;
 
-        var foreign = FindForeignSectors([.. sectors.OfType<QuorumSector>()], poll.Report);
-        IsAbandoned = foreign.Length > 0 && IsForeignTenantInactive(now, foreign, changed, poll);
-        Tenant = foreign.Length > 0 ? Tenant.Foreign : ClassifyOwnSector(now, ownSector, isOwnChanged, changed, poll);
+        var foreignSectors = FindForeignSectors([.. sectors.OfType<QuorumSector>()], poll.Report);
+        IsAbandoned = foreignSectors.Length > 0 && IsForeignTenantInactive(now, foreignSectors, changedSectors, poll);
+        Tenant = foreignSectors.Length > 0 ? Tenant.Foreign : ClassifyOwnSector(now, ownSector, hasOwnSectorChanged, changedSectors, poll);
     }
 
     /// <summary>Decides who uses this node's sector, on a disk that no other cluster has written.</summary>
     private Tenant ClassifyOwnSector(
-        Instant now, QuorumSector? ownSector, bool isOwnChanged, QuorumSector[] changed, VotePoll poll)
+        Instant now, QuorumSector? ownSector, bool hasOwnSectorChanged, QuorumSector[] changedSectors, VotePoll poll)
     {
         if (ownSector is null || ownSector.Report.Provenance?.Process == poll.Report.Provenance?.Process)
             return Tenant.Own;
@@ -80,7 +80,7 @@ internal sealed class DiskTenantTracker(NodeId self)
         // Another process wrote the sector last. If the sector keeps changing, that process is the original of which
         // this one is a clone.
         var wasClone = Tenant == Tenant.Original;
-        if (isOwnChanged || (wasClone && IsStillClone(now, changed, poll))) return Tenant.Original;
+        if (hasOwnSectorChanged || (wasClone && IsStillClone(now, changedSectors, poll))) return Tenant.Original;
 
         // Otherwise the writer may be an earlier incarnation. The sector is ours once it is unchanged for a lease.
         var isWriterGone = now - _ownChangedAt >= TimeSpan.FromMilliseconds(poll.Terms.LeaseMs);
@@ -90,22 +90,22 @@ internal sealed class DiskTenantTracker(NodeId self)
     /// <summary>Returns the sectors that belong to another cluster or generation.</summary>
     private static QuorumSector[] FindForeignSectors(QuorumSector[] sectors, PartitionReport ownReport)
     {
-        var hasOwnSector = sectors.Any(IsOwn);
+        var hasSectorOfOwnHistory = sectors.Any(IsFromOwnHistory);
         return [.. sectors.Where(IsForeign)];
 
         bool IsForeign(QuorumSector sector)
         {
             var hasLedgerOfLaterGeneration = sector.Register.Ledger.Generation > ownReport.Generation;
             if (hasLedgerOfLaterGeneration) return true;
-            return !IsOwn(sector) && !IsLeftByOldRecovery(sector);
+            return !IsFromOwnHistory(sector) && !IsLeftByOldRecovery(sector);
         }
 
         // A recovery by release 0.2.0, which has no cluster identities, leaves the sectors of the lost nodes behind.
         bool IsLeftByOldRecovery(QuorumSector sector) =>
-            hasOwnSector && sector.Report.Cluster == 0 && sector.Report.Generation < ownReport.Generation;
+            hasSectorOfOwnHistory && sector.Report.Cluster == 0 && sector.Report.Generation < ownReport.Generation;
 
         // Whether the sector was written by this node's cluster and generation.
-        bool IsOwn(QuorumSector sector)
+        bool IsFromOwnHistory(QuorumSector sector)
         {
             // If either node does not know its cluster's identity yet (IsAwaited), only the generations are compared.
             // That is safe, because such a node writes only to a disk that its cluster has enrolled.
@@ -121,22 +121,22 @@ internal sealed class DiskTenantTracker(NodeId self)
     /// Whether the foreign tenant has been inactive for long enough to be erased. Vote requests of nodes that a
     /// recovery has declared lost do not count as activity, because those nodes must get no vote.
     /// </summary>
-    private bool IsForeignTenantInactive(Instant now, QuorumSector[] foreign, QuorumSector[] changed, VotePoll poll)
+    private bool IsForeignTenantInactive(Instant now, QuorumSector[] foreignSectors, QuorumSector[] changedSectors, VotePoll poll)
     {
         var ownReport = poll.Report;
 
         // Whether all foreign sectors belong to the generation from which this cluster was recovered.
         var isParentGeneration = ownReport.Provenance is { Parent: { } parent } provenance
-            && foreign.All(each => each.Report.BelongsToHistory(parent, provenance.Cluster, provenance.IsOriginal));
-        var isUsed = changed.Any(each => foreign.Contains(each) && ShowsActivity(each, isParentGeneration));
+            && foreignSectors.All(sector => sector.Report.BelongsToHistory(parent, provenance.Cluster, provenance.IsOriginal));
+        var isUsed = changedSectors.Any(sector => foreignSectors.Contains(sector) && ShowsActivity(sector, isParentGeneration));
         var isFirstSeen = Tenant != Tenant.Foreign;
-        if (isUsed || isFirstSeen) _foreignUsedAt = now;
+        if (isUsed || isFirstSeen) _foreignActiveAt = now;
 
         // Wait two leases, and one more for each member with a lower index, so that only one member erases the disk.
         // Any tenant other than the parent generation is given the timeout as well.
         var leases = 2L + (ownReport.Members & NodeSet.FirstNodes(self.Index)).Count;
         var waitMs = leases * poll.Terms.LeaseMs + (isParentGeneration ? 0 : poll.Terms.TimeoutMs);
-        return now - _foreignUsedAt >= TimeSpan.FromMilliseconds(waitMs);
+        return now - _foreignActiveAt >= TimeSpan.FromMilliseconds(waitMs);
     }
 
     /// <summary>Whether the sector's writer reports a quorate or changing view, or makes a claim that counts.</summary>
@@ -148,11 +148,11 @@ internal sealed class DiskTenantTracker(NodeId self)
     /// does if the whole disk has long been silent, or if the original has fallen silent and another node reports a
     /// quorate view shared with this process.
     /// </summary>
-    private bool IsStillClone(Instant now, QuorumSector[] changed, VotePoll poll)
+    private bool IsStillClone(Instant now, QuorumSector[] changedSectors, VotePoll poll)
     {
         var isDiskInUse = now - _anyChangedAt < CloneDetector.SuccessionDelay;
         if (!isDiskInUse) return false;
         var isOriginalAlive = now - _ownChangedAt < TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs);
-        return isOriginalAlive || !changed.Any(each => each.Report.HasQuorumWith(poll.Report));
+        return isOriginalAlive || !changedSectors.Any(sector => sector.Report.HasQuorumWith(poll.Report));
     }
 }

@@ -14,7 +14,7 @@ internal sealed class HeuristicsRunner(Func<long> nextCallId)
     private bool _isRunning;
 
     // The run in progress began before the last change of view or options, so its result must be discarded.
-    private bool _isOutdated;
+    private bool _isRunOutdated;
 
     public HeuristicsResult Result { get; private set; }
 
@@ -34,7 +34,7 @@ internal sealed class HeuristicsRunner(Func<long> nextCallId)
     public void Restart(Effects effects)
     {
         Result = _options.Mode == HeuristicsMode.Off ? HeuristicsResult.Off : HeuristicsResult.Pending;
-        _isOutdated = true;
+        _isRunOutdated = true;
         StartRunIfIdle(effects);
     }
 
@@ -48,7 +48,7 @@ internal sealed class HeuristicsRunner(Func<long> nextCallId)
     {
         Invariant.That(_isRunning && reply.Id == _lastCallId, reply.Id, _lastCallId);
         _isRunning = false;
-        if (_isOutdated)
+        if (_isRunOutdated)
         {
             StartRunIfIdle(effects);
             return;
@@ -66,7 +66,7 @@ internal sealed class HeuristicsRunner(Func<long> nextCallId)
         if (_isRunning || _options.Mode == HeuristicsMode.Off) return;
         _lastCallId = nextCallId();
         _isRunning = true;
-        _isOutdated = false;
+        _isRunOutdated = false;
         effects.Ask(new HeuristicsCall(_lastCallId, _options.Commands, _options.Timeout));
     }
 }

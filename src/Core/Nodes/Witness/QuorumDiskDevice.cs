@@ -22,7 +22,7 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
     private DiskTenantTracker _tenancy = new(self);
 
     // The identity stored on the device, which changes when it is initialised again; zero until it has been read.
-    private ulong _identity;
+    private ulong _deviceIdentity;
 
     // The call in progress; zero if there is none.
     private long _pendingCallId;
@@ -33,7 +33,7 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
     private Instant _lastReadAt;
 
     // The cluster identity that this node had at the last read.
-    private ulong _clusterAtLastRead;
+    private ulong _clusterIdAtLastRead;
 
     // How long the last successful call took; null before the first.
     private TimeSpan? _lastCallDuration;
@@ -44,7 +44,7 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
     /// Distinguishes this device from others, and from itself before it was reinitialised. Zero if it has not been
     /// read, or has another tenant.
     /// </summary>
-    public ulong Tag => _tenancy.Tenant is Tenant.Unsure or Tenant.Own ? DiskTags.ComputeTag(_identity) : 0;
+    public ulong Tag => _tenancy.Tenant is Tenant.Unsure or Tenant.Own ? DiskTags.ComputeTag(_deviceIdentity) : 0;
 
     /// <summary>Whether the same device is in use under another path, so that this instance only reads.</summary>
     public bool IsDuplicatePath { get; set; }
@@ -55,7 +55,7 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
     /// <summary>Why the last call has failed, or the disk is not used; otherwise empty.</summary>
     public string Fault { get; private set; } = "";
 
-    public bool IsReached => _identity != 0 && Fault == "";
+    public bool IsReached => _deviceIdentity != 0 && Fault == "";
 
     /// <summary>
     /// How long a call takes: as long as the last successful one, unless that was far slower than the one before. A
@@ -100,14 +100,14 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
 
         // A node that does not know its cluster's identity mistakes any disk for its own. So once it has learnt the
         // identity, it must read again before it writes (scenario a-cluster-that-is-founded-late-inherits-no-vote).
-        var wasReadAsSameCluster = _clusterAtLastRead == poll.Report.Cluster;
+        var wasReadAsSameCluster = _clusterIdAtLastRead == poll.Report.Cluster;
 
         // An anonymous report (no cluster identity and no claim) could come from any cluster of this name, and must
         // leave no trace on the disk.
         var mayWrite = isReadRecent && wasReadAsSameCluster && !poll.Report.IsAnonymous && !IsDuplicatePath;
         var shouldErase = mayWrite && _tenancy.IsAbandoned && poll.Report.State == PartitionState.Quorate;
         _isWriting = mayWrite && IsReached && _tenancy.Tenant == Tenant.Own;
-        var identity = _isWriting || shouldErase ? _identity : 0; // Zero makes the call read only.
+        var identity = _isWriting || shouldErase ? _deviceIdentity : 0; // Zero makes the call read only.
         var sector = new Payload(_writer.Written.ToArray());
         var timeout = TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs);
         effects.Ask(new QuorumDiskCall(_pendingCallId, path, identity, sector, timeout) { Erases = shouldErase });
@@ -125,17 +125,17 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
                 Fault = $"sector {i} is unreadable; initialise the disk again with 'ocf quorum disk init --force'";
         if (Fault != "") return true;
 
-        if (reply.Identity != _identity)
+        if (reply.Identity != _deviceIdentity)
         {
             // This is the first read, or the device was replaced or initialised again. Start over.
-            _identity = reply.Identity;
+            _deviceIdentity = reply.Identity;
             _tenancy = new(self);
             _isWriting = false;
         }
         _tenancy.OnRead(now, sectors, poll);
-        _clusterAtLastRead = poll.Report.Cluster;
+        _clusterIdAtLastRead = poll.Report.Cluster;
         var duration = now - _callStartedAt;
-        RoundTrip = _lastCallDuration is { } last && duration.Ticks > HangFactor * last.Ticks ? last : duration;
+        RoundTrip = _lastCallDuration is { } previousDuration && duration.Ticks > HangFactor * previousDuration.Ticks ? previousDuration : duration;
 
         // The tag is zero if the disk has another tenant, whose sectors must not count here.
         Sectors = Tag == 0 ? [] : sectors;

@@ -41,7 +41,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
 
     // By node index: the highest beat (write counter) read so far, and until when new beats do not count as a sign of
     // life (see OnDaemonEnded).
-    private readonly (ulong Beat, Instant IgnoredUntil)[] _peers = new (ulong, Instant)[NodeSet.Capacity];
+    private readonly (ulong Beat, Instant IgnoredUntil)[] _beatsByNode = new (ulong, Instant)[NodeSet.Capacity];
 
     // This node's write counter. The incarnation in its high bits puts it above the beats of earlier incarnations, even
     // on a disk that has lost them.
@@ -49,7 +49,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     private VotePoll? _lastPoll;
 
     // The ballot in progress (null if there is none), and the earliest time at which this node may start another.
-    private Attempt? _attempt;
+    private Attempt? _ballotAttempt;
     private Instant _nextBallotAt;
 
     public string Name => "the quorum disk";
@@ -59,8 +59,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     /// than a majority are reached or two paths lead to the same device.
     /// </summary>
     public ulong Identity =>
-        IsReached && !HasDuplicatePaths && ConfiguredDevices.All(each => each.IsReached || each.Fault != "")
-            ? DiskTags.Pack(ConfiguredDevices.Where(each => each.IsReached).Select(each => each.Tag))
+        IsReached && !HasDuplicatePaths && ConfiguredDevices.All(device => device.IsReached || device.Fault != "")
+            ? DiskTags.Pack(ConfiguredDevices.Where(device => device.IsReached).Select(device => device.Tag))
             : 0;
 
     /// <summary>Whether a majority of the configured devices is reached.</summary>
@@ -96,7 +96,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
             // The view or the claim has changed, so start over. Members of one view would outbid each other, so each
             // waits one lease for every live member with a lower index.
             var precedingMembers = poll.Report.Members & _contest.GetLiveNodes(now) & NodeSet.FirstNodes(self.Index);
-            _attempt = null;
+            _ballotAttempt = null;
             _nextBallotAt = now + TimeSpan.FromMilliseconds((long)precedingMembers.Count * poll.Terms.LeaseMs);
         }
 
@@ -133,7 +133,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     public void OnDaemonEnded(NodeId node, Instant until)
     {
         _contest.OnDisconnected(node);
-        _peers[node.Index].IgnoredUntil = until;
+        _beatsByNode[node.Index].IgnoredUntil = until;
     }
 
     /// <summary>Whether these devices are a majority of the set of devices that the identity names.</summary>
@@ -159,13 +159,13 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
         var terms = poll.Terms with { LeaseMs = poll.Terms.LeaseMs + slackMs };
         foreach (var (index, sector) in device.Sectors.Index())
         {
-            if (sector is null || sector.Beat <= _peers[index].Beat) continue;
-            _peers[index].Beat = sector.Beat;
+            if (sector is null || sector.Beat <= _beatsByNode[index].Beat) continue;
+            _beatsByNode[index].Beat = sector.Beat;
             var report = sector.Report;
 
             // This node's own sector may be from an earlier incarnation, so continue counting above its beat.
             if (index == self.Index) _beat = Math.Max(_beat, sector.Beat);
-            else if (now >= _peers[index].IgnoredUntil) _contest.OnReport(now, new NodeId((byte)index), report, terms);
+            else if (now >= _beatsByNode[index].IgnoredUntil) _contest.OnReport(now, new NodeId((byte)index), report, terms);
         }
 
         _contest.OnReport(now, self, poll.Report, terms);
@@ -173,7 +173,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
 
     /// <summary>Returns the ledger that was accepted in the highest ballot for this set of devices.</summary>
     private GrantLedger FindLatestLedger(QuorumDiskDevice[] devices, ulong identity) =>
-        GetRegisters(devices).Where(each => each.Identity == identity).MaxBy(each => each.Accepted)?.Ledger
+        GetRegisters(devices).Where(register => register.Identity == identity).MaxBy(register => register.Accepted)?.Ledger
             ?? GrantLedger.Empty;
 
     /// <summary>
@@ -198,18 +198,18 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
         }
 
         var highestBallot = GetRegisters(devices).Select(each => each.Promised).DefaultIfEmpty().Max();
-        var isOutbid = _attempt is not null && highestBallot > _attempt.Ballot;
+        var isOutbid = _ballotAttempt is not null && highestBallot > _ballotAttempt.Ballot;
         if (isOutbid)
         {
             // Back off for 3 to 10 round trips: long enough for both phases of the higher ballot, and by a different
             // time on each outbid node.
             var roundTrip = devices.Max(device => device.RoundTrip.Ticks);
-            _attempt = null;
+            _ballotAttempt = null;
             _nextBallotAt = now + new TimeSpan(roundTrip * (3 + self.Index % 8));
         }
 
         // Phase two: the vote is granted once a majority of the devices has stored the proposal.
-        if (_attempt is { Proposal: not null } proposed)
+        if (_ballotAttempt is { Proposal: not null } proposed)
         {
             proposed.QueueWrites(devices, identity);
             return AreMajority(devices.Where(device => device.StoredRegister == device.RegisterToWrite), identity)
@@ -223,7 +223,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
         var verdict = _contest.JudgeClaim(now, self, ledger, identity, poll.Terms);
         if (verdict.Outcome != VoteOutcome.Granted)
         {
-            _attempt = null;
+            _ballotAttempt = null;
             return verdict;
         }
 
@@ -241,7 +241,7 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     /// remains, as the register's <c>Floor</c>. A grant to the claiming view itself does not count.
     /// </summary>
     private static bool WasNewerGrantOverwritten(QuorumDiskDevice[] devices, ViewId caughtUpView, ViewId claimView) =>
-        GetRegisters(devices).Any(each => each.Floor.Packed > caughtUpView.Packed && each.Floor != claimView);
+        GetRegisters(devices).Any(register => register.Floor.Packed > caughtUpView.Packed && register.Floor != claimView);
 
     /// <summary>
     /// Starts a ballot if none is in progress. Once a majority of the devices has stored it, begins phase two by
@@ -250,16 +250,16 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     private void AdvancePhaseOne(
         QuorumDiskDevice[] devices, ulong identity, ulong highestBallot, GrantLedger ledger, PartitionReport report)
     {
-        if (_attempt is null)
+        if (_ballotAttempt is null)
         {
             var highestOwnBallot = devices.Max(each => each.RegisterToWrite.Promised);
-            _attempt = new Attempt(NextBallotAbove(Math.Max(highestBallot, highestOwnBallot)));
+            _ballotAttempt = new Attempt(NextBallotAbove(Math.Max(highestBallot, highestOwnBallot)));
         }
 
-        var ballot = _attempt.Ballot;
+        var ballot = _ballotAttempt.Ballot;
         var isPromised = AreMajority(devices.Where(device => device.StoredRegister.Promised == ballot), identity);
-        if (isPromised) _attempt = _attempt with { Proposal = ledger.WithGrant(report) };
-        _attempt.QueueWrites(devices, identity);
+        if (isPromised) _ballotAttempt = _ballotAttempt with { Proposal = ledger.WithGrant(report) };
+        _ballotAttempt.QueueWrites(devices, identity);
     }
 
     /// <summary>

@@ -27,22 +27,22 @@ internal sealed class VoteContest
     private NodeSet _connected;
 
     /// <summary>Returns the connected nodes whose lease has not expired.</summary>
-    public NodeSet GetLiveNodes(Instant now) => FilterNodes(_connected, each => now < each.ExpiresAt);
+    public NodeSet GetLiveNodes(Instant now) => FilterNodes(_connected, reporter => now < reporter.ExpiresAt);
 
     public void OnReport(Instant now, NodeId node, PartitionReport report, VoteTerms terms)
     {
         NodeSet.Of(node).MakeRoomIn(ref _reporters);
-        var last = _reporters[node.Index];
+        var previous = _reporters[node.Index];
         var expiresAt = now + TimeSpan.FromMilliseconds(terms.LeaseMs);
         var isKnown = _connected.Contains(node);
-        var isSameClaim = isKnown && last.Report.Claim is not null && last.Report.View == report.View;
+        var isSameClaim = isKnown && previous.Report.Claim is not null && previous.Report.View == report.View;
 
         // After a silence, a node is trusted only once it has reported for a whole lease. Whatever silenced it may have
         // silenced its rivals too, and they need time to report. Also, a report that has waited in a queue may come
         // from a node that has died since.
-        var hasReportedWithoutGap = isKnown && now < last.ExpiresAt;
-        var trustedAt = hasReportedWithoutGap ? last.TrustedAt : expiresAt;
-        _reporters[node.Index] = new ReporterState(report, expiresAt, trustedAt, isSameClaim ? last.ClaimedAt : now);
+        var hasReportedWithoutGap = isKnown && now < previous.ExpiresAt;
+        var trustedAt = hasReportedWithoutGap ? previous.TrustedAt : expiresAt;
+        _reporters[node.Index] = new ReporterState(report, expiresAt, trustedAt, isSameClaim ? previous.ClaimedAt : now);
         _connected += node;
     }
 
@@ -60,19 +60,19 @@ internal sealed class VoteContest
         var isEligible = verdict.Outcome == VoteOutcome.Granted;
         if (!isEligible || ledger.HasGranted(report)) return verdict;
 
-        var live = FilterNodes(GetLiveNodes(now), each => each.Report.Generation == report.Generation);
+        var live = FilterNodes(GetLiveNodes(now), reporter => reporter.Report.Generation == report.Generation);
         var membersInLaterView =
-            FilterNodes(live & report.Members, each => each.Report.View.Packed > report.View.Packed);
+            FilterNodes(live & report.Members, reporter => reporter.Report.View.Packed > report.View.Packed);
         var isObsolete = !membersInLaterView.IsEmpty;
         var isOverdue = now - claimedAt >= TimeSpan.FromMilliseconds(terms.TimeoutMs);
 
         // Compare the claimant's worst case with each rival's best case: heuristics that are still running count as
         // failed for the claimant, and as passed for a rival.
-        var liveInSameView = FilterNodes(live, each => each.Report.View == report.View);
+        var liveInSameView = FilterNodes(live, reporter => reporter.Report.View == report.View);
         var ownSide = BuildSide(report.Members, liveInSameView, pendingScore: FailedScore);
-        var isBest = now >= trustedAt
+        var beatsAllRivals = now >= trustedAt
             && EnumerateRivals(report, live, ledger, identity).All(rival => ownSide.Beats(rival, terms));
-        return !isObsolete && (isBest || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
+        return !isObsolete && (beatsAllRivals || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
     }
 
     /// <summary>Returns the best case for each rival side.</summary>
@@ -80,8 +80,8 @@ internal sealed class VoteContest
         PartitionReport claimant, NodeSet live, GrantLedger ledger, ulong identity)
     {
         // The live nodes outside the claimant's view. A node that reports no members has no view yet, and is no rival.
-        var others = FilterNodes(live - claimant.Members, each => !each.Report.Members.IsEmpty);
-        foreach (var node in others)
+        var liveOutsiders = FilterNodes(live - claimant.Members, reporter => !reporter.Report.Members.IsEmpty);
+        foreach (var node in liveOutsiders)
         {
             var report = _reporters[node.Index].Report;
             if (report.State == PartitionState.Changing || report.Members.Overlaps(claimant.Members))
@@ -89,13 +89,13 @@ internal sealed class VoteContest
                 // This node's view is about to be replaced: it has lost a member, or shares one with the claimant. Its
                 // next view may contain all the other nodes, and will run the heuristics again.
                 var bestScore = report.Heuristics == HeuristicsResult.Off ? NeutralScore : PassedScore;
-                var possibleMembers = (others | report.Members) - claimant.Members;
+                var possibleMembers = (liveOutsiders | report.Members) - claimant.Members;
                 yield return new Side(
-                    possibleMembers, Connected: others.Count, Score: bestScore * others.Count, SumWeights(others));
+                    possibleMembers, Connected: liveOutsiders.Count, Score: bestScore * liveOutsiders.Count, SumWeights(liveOutsiders));
             }
             else if (ledger.CheckClaim(report, identity).Outcome == VoteOutcome.Granted)
             {
-                yield return BuildSide(report.Members, others, pendingScore: PassedScore);
+                yield return BuildSide(report.Members, liveOutsiders, pendingScore: PassedScore);
             }
         }
     }

@@ -110,13 +110,13 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
     /// </summary>
     private static ServedCluster Summarize(List<ArbiterHistory> histories, Instant now)
     {
-        var shown = histories.Find(each => IsActive(each, now))
+        var shownHistory = histories.Find(each => IsActive(each, now))
             ?? histories.OrderBy(each => (!each.IsSuperseded, each.LastPollAt)).Last();
-        var grant = shown.Record.Ledger.Newest;
-        var otherCount = histories.Count(each => each != shown && !each.GetLiveNodes(now).IsEmpty);
-        var clonedNodes = histories.Aggregate(NodeSet.Empty, (copies, each) => copies | each.GetClonedNodes(now));
+        var grant = shownHistory.Record.Ledger.Newest;
+        var otherCount = histories.Count(each => each != shownHistory && !each.GetLiveNodes(now).IsEmpty);
+        var clonedNodes = histories.Aggregate(NodeSet.Empty, (clones, each) => clones | each.GetClonedNodes(now));
         return new ServedCluster(
-            shown.Record.Cluster, shown.Record.Identity, shown.GetLiveNodes(now), grant.View, grant.Members, otherCount,
+            shownHistory.Record.Cluster, shownHistory.Record.Identity, shownHistory.GetLiveNodes(now), grant.View, grant.Members, otherCount,
             clonedNodes);
     }
 
@@ -136,9 +136,9 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
         {
             // Evict the history that has been silent longest. Those that never had quorum or are superseded go first,
             // because false sorts before true.
-            var silent =
+            var silentHistories =
                 histories.Where(each => now - each.LastPollAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
-            if (silent.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.LastPollAt)) is not { } evicted)
+            if (silentHistories.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.LastPollAt)) is not { } evicted)
                 return null;
             histories.Remove(evicted);
             DeleteRecord(evicted, effects);

@@ -99,7 +99,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private Instant _startedAt;
 
     // Null while this node does not know its cluster's identity.
-    private ClusterIdentity? _cluster;
+    private ClusterIdentity? _clusterIdentity;
 
     // Whether the cluster runs at a protocol level that predates cluster identities, so that none is to be awaited.
     private bool _isLevelWithoutIdentities;
@@ -118,20 +118,20 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     private bool _isImpaired;
 
     // Whether the timer for the periodic poll (WitnessPollDue) is running.
-    private bool _isPollArmed;
+    private bool _isPeriodicPollScheduled;
 
     // Whether the timer for an extra poll (ClaimRetryDue) is running.
-    private bool _isRetryArmed;
+    private bool _isExtraPollScheduled;
 
-    public IEnumerable<StatusValue> Status => Link is null ? [] : [new("reached", Flag: Link.IsReached)];
+    public IEnumerable<StatusValue> Status => ConfiguredLink is null ? [] : [new("reached", Flag: ConfiguredLink.IsReached)];
 
     public IEnumerable<Finding> Findings
     {
         get
         {
-            if (Links.VotingLink is not { } voter) return [];
+            if (Links.VotingLink is not { } votingLink) return [];
             IEnumerable<Finding?> linkFindings = Links.All.SelectMany(link => link.Findings);
-            var verdictFinding = GetVerdictFinding(voter.Name);
+            var verdictFinding = GetVerdictFinding(votingLink.Name);
             var heuristicsFinding =
                 Heuristics.Result == HeuristicsResult.Failed ? HeuristicsFailedFinding.Of(Heuristics.Fault) : null;
             return linkFindings.Append(verdictFinding).Append(heuristicsFinding).OfType<Finding>();
@@ -139,10 +139,10 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     }
 
     /// <summary>The link to the configured witness, for inspection only; null without a witness.</summary>
-    public IWitnessLink? Link => Links.ConfiguredLink;
+    public IWitnessLink? ConfiguredLink => Links.ConfiguredLink;
 
     /// <summary>The state that a clone of this node's disk would start with, for inspection only.</summary>
-    public Started StoredState => _started with { Cluster = _cluster };
+    public Started StoredState => _started with { Cluster = _clusterIdentity };
 
     private WitnessLinks Links => field ??= new WitnessLinks(node.Self, () => _started.Incarnation, NextCallId);
 
@@ -150,9 +150,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     /// <summary>This node's cluster identity, recovery parent and process id, which every poll carries.</summary>
     private Provenance Provenance => new(
-        Cluster: _cluster?.Id ?? 0,
-        IsOriginal: _cluster is { IsOriginal: true },
-        IsAwaited: _cluster is null && !_isLevelWithoutIdentities,
+        Cluster: _clusterIdentity?.Id ?? 0,
+        IsOriginal: _clusterIdentity is { IsOriginal: true },
+        IsAwaited: _clusterIdentity is null && !_isLevelWithoutIdentities,
         Parent: _started.Generation is { Lost.IsEmpty: false } recovery ? recovery.Parent : null,
         Process: _started.Entropy);
 
@@ -166,7 +166,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     /// </summary>
     private TimeSpan PollInterval => new(Timing.Token.Ticks / 2);
 
-    private ViewId ViewId => _view?.Id ?? ViewId.None;
+    private ViewId CurrentViewId => _view?.Id ?? ViewId.None;
 
     private NodeSet Members => _view?.Nodes ?? NodeSet.Empty;
 
@@ -251,13 +251,13 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void OnClusterIdentified(ClusterIdentified identified, Effects effects)
     {
-        _cluster = identified.Cluster;
-        PollAfter(TimeSpan.Zero, effects);
+        _clusterIdentity = identified.Cluster;
+        ScheduleExtraPoll(TimeSpan.Zero, effects);
     }
 
     private void OnClaimRetryDue(Instant now, Effects effects)
     {
-        _isRetryArmed = false;
+        _isExtraPollScheduled = false;
         Poll(now, effects);
     }
 
@@ -269,8 +269,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     public void Describe(StateText state)
     {
-        if (Link is null) return;
-        state.Add("reached", Link.IsReached);
+        if (ConfiguredLink is null) return;
+        state.Add("reached", ConfiguredLink.IsReached);
         state.Add("verdict", _lastVerdict?.Outcome.ToString() ?? "none");
         state.Add("heuristics", Heuristics.Result.ToString());
     }
@@ -285,7 +285,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         _started = started;
         _startedAt = now;
-        _cluster = started.Cluster;
+        _clusterIdentity = started.Cluster;
 
         // Until the first quorate view shows the level, use the stored one. A new store's level says nothing yet.
         _isLevelWithoutIdentities = started is { Level: < FeatureLevel.Provenance, History.IsNew: false };
@@ -298,7 +298,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         _voteDeadline = now + Timeout;
         _voteNeededSince ??= now;
         PrepareNextClaim();
-        PollAfter(TimeSpan.Zero, effects);
+        ScheduleExtraPoll(TimeSpan.Zero, effects);
     }
 
     private void OnConnectivityChanged(Instant now, ConnectivityChanged changed, Effects effects)
@@ -316,14 +316,14 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        _isQuorate = decided.Quorate && decided.View.Id == ViewId;
+        _isQuorate = decided.Quorate && decided.View.Id == CurrentViewId;
         if (_isQuorate) _voteNeededSince = null;
 
         // Only a quorate view shows the cluster's level. A change alters the provenance in the polls, so poll at once.
         var isLevelWithoutIdentities = decided.View.Level < FeatureLevel.Provenance;
         if (!decided.Quorate || _isLevelWithoutIdentities == isLevelWithoutIdentities) return;
         _isLevelWithoutIdentities = isLevelWithoutIdentities;
-        PollAfter(TimeSpan.Zero, effects);
+        ScheduleExtraPoll(TimeSpan.Zero, effects);
     }
 
     private void Configure(Instant now, Effects effects)
@@ -336,7 +336,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         _lastVerdict = null;
         PrepareNextClaim();
         Heuristics.Configure(next?.Heuristics ?? new HeuristicsOptions(), effects);
-        if (!_isPollArmed) Poll(now, effects);
+        if (!_isPeriodicPollScheduled) Poll(now, effects);
     }
 
     private void OnView(View view, Effects effects)
@@ -345,42 +345,42 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         _isQuorate = false;
         _lastVerdict = null;
         _voteDeadline = null;
-        _votes.RemoveAll(vote => vote.View.Packed < ViewId.Packed);
+        _votes.RemoveAll(vote => vote.View.Packed < CurrentViewId.Packed);
         foreach (var vote in _votes)
-            if (vote.View == ViewId)
+            if (vote.View == CurrentViewId)
                 effects.Raise(new VoteGranted(vote.View, vote.Identity));
-        if (Link is not null) Heuristics.Restart(effects);
+        if (ConfiguredLink is not null) Heuristics.Restart(effects);
 
         // Poll in a later step, after quorum has had the chance to request a vote for this view. A report without the
         // claim would let a worse rival win.
-        PollAfter(TimeSpan.Zero, effects);
+        ScheduleExtraPoll(TimeSpan.Zero, effects);
     }
 
     private void OnPollDue(Instant now, Effects effects)
     {
-        _isPollArmed = false;
+        _isPeriodicPollScheduled = false;
         Poll(now, effects);
     }
 
     private void ProcessLinkReply(Instant now, Reply reply, Effects effects)
     {
         // During a change of witness both links are polled, but only the verdict of the voting one counts.
-        if (Link != Links.VotingLink) Link?.OnReply(now, reply, effects);
+        if (ConfiguredLink != Links.VotingLink) ConfiguredLink?.OnReply(now, reply, effects);
         var verdict = Links.VotingLink?.OnReply(now, reply, effects);
 
         // Until the witness knows which cluster is asking, its answer may be about another cluster.
-        if (Link is { } link && !Provenance.IsAwaited)
-            RaiseIfChanged(new WitnessSeen(link.Identity, link.IsDegraded, Links.Address), effects);
-        if (verdict is null || verdict.View != ViewId) return;
+        if (ConfiguredLink is { } link && !Provenance.IsAwaited)
+            RaiseIfChanged(new WitnessSeen(link.Identity, link.IsDegraded, Links.ConfiguredAddress), effects);
+        if (verdict is null || verdict.View != CurrentViewId) return;
         _lastVerdict = verdict;
 
         // The witness defers a claim while a rival may still win, so ask again soon.
-        if (verdict.Outcome == VoteOutcome.Deferred) PollAfter(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
+        if (verdict.Outcome == VoteOutcome.Deferred) ScheduleExtraPoll(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
 
         if (verdict.Outcome != VoteOutcome.Granted || HasVoteOf(verdict.Identity)) return;
 
         // Relay the new vote to the other members, which may not reach the witness themselves.
-        var vote = new VoteRelayed(ViewId, verdict.Identity);
+        var vote = new VoteRelayed(CurrentViewId, verdict.Identity);
         effects.Send(Members - node.Self, vote);
         OnVote(vote, effects);
     }
@@ -411,27 +411,27 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
     private void OnVote(VoteRelayed vote, Effects effects)
     {
-        if (vote.View.Packed < ViewId.Packed || _votes.Contains(vote)) return;
+        if (vote.View.Packed < CurrentViewId.Packed || _votes.Contains(vote)) return;
         _votes.Add(vote);
-        if (vote.View == ViewId) effects.Raise(new VoteGranted(vote.View, vote.Identity));
-        PollAfter(TimeSpan.Zero, effects);
+        if (vote.View == CurrentViewId) effects.Raise(new VoteGranted(vote.View, vote.Identity));
+        ScheduleExtraPoll(TimeSpan.Zero, effects);
     }
 
     /// <summary>Ends the wait for a vote, and raises <see cref="VoteMissed"/> if one is still lacking.</summary>
     private void EndVoteWait(Effects effects)
     {
         _voteDeadline = null;
-        if (_voteRequest?.View == ViewId && !_voteRequest.Identities.All(HasVoteOf))
-            effects.Raise(new VoteMissed(ViewId));
+        if (_voteRequest?.View == CurrentViewId && !_voteRequest.Identities.All(HasVoteOf))
+            effects.Raise(new VoteMissed(CurrentViewId));
     }
 
-    private bool HasVoteOf(ulong identity) => _votes.Contains(new VoteRelayed(ViewId, identity));
+    private bool HasVoteOf(ulong identity) => _votes.Contains(new VoteRelayed(CurrentViewId, identity));
 
     /// <summary>Schedules an extra poll, unless one is scheduled already.</summary>
-    private void PollAfter(TimeSpan delay, Effects effects)
+    private void ScheduleExtraPoll(TimeSpan delay, Effects effects)
     {
-        if (_isRetryArmed || Links.VotingLink is null) return;
-        _isRetryArmed = true;
+        if (_isExtraPollScheduled || Links.VotingLink is null) return;
+        _isExtraPollScheduled = true;
         effects.After(delay, new ClaimRetryDue());
     }
 
@@ -444,13 +444,13 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         // The electorate that enrolled the claimed identity knows the address of that witness.
         var enrolled =
             claim is null ? null : _voteRequest?.InForce.LastOrDefault(each => each.Identity == claim.Identity);
-        Links.SelectVoter(claim?.Identity ?? 0, enrolled?.Address ?? "");
+        Links.SelectVotingLink(claim?.Identity ?? 0, enrolled?.Address ?? "");
         return claim;
     }
 
     private VoteClaim? FindNextClaim()
     {
-        if (_voteRequest?.View != ViewId) return null;
+        if (_voteRequest?.View != CurrentViewId) return null;
 
         // The first witness whose vote is still missing; zero if the view has them all.
         var identity = _voteRequest.Identities.FirstOrDefault(each => !HasVoteOf(each));
@@ -458,16 +458,16 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
 
         // A claim "for the record" is made by a view that has quorum without the vote, and goes only to the configured
         // witness. Any other claim is made until the view has quorum.
-        var shouldClaim = _voteRequest.IsForRecord ? Link?.CanVoteAs(identity) == true : !_isQuorate;
+        var shouldClaim = _voteRequest.IsForRecord ? ConfiguredLink?.CanVoteAs(identity) == true : !_isQuorate;
         return shouldClaim ? new VoteClaim(identity, _voteRequest.Known, _voteRequest.Keepers) : null;
     }
 
     private void Poll(Instant now, Effects effects)
     {
         var claim = PrepareNextClaim();
-        if (Links.VotingLink is not { } voter) return;
-        if (!_isPollArmed) effects.After(PollInterval, new WitnessPollDue());
-        _isPollArmed = true;
+        if (Links.VotingLink is not { } votingLink) return;
+        if (!_isPeriodicPollScheduled) effects.After(PollInterval, new WitnessPollDue());
+        _isPeriodicPollScheduled = true;
         var state = GetPartitionState();
         var terms = BuildTerms();
 
@@ -479,13 +479,13 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         // Send the weight only if all nodes do. With a quorum disk each node ranks the sides itself, and a node of an
         // earlier release, which knows no weights, would arrive at a different order.
         var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _serviceWeight : 0;
-        var report = new PartitionReport(generation, ViewId, Members, state, health, Claim: null, Provenance, weight);
+        var report = new PartitionReport(generation, CurrentViewId, Members, state, health, Claim: null, Provenance, weight);
         var poll = new VotePoll(report, terms, AgeMs: (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
 
         // During a change of witness the configured one is polled too, but only the voting one gets the claim.
-        if (Link != voter) Link?.Poll(now, poll, effects);
-        var pollForVoter = MayClaim(now) ? poll with { Report = report with { Claim = claim } } : poll;
-        voter.Poll(now, pollForVoter, effects);
+        if (ConfiguredLink != votingLink) ConfiguredLink?.Poll(now, poll, effects);
+        var pollForVotingLink = MayClaim(now) ? poll with { Report = report with { Claim = claim } } : poll;
+        votingLink.Poll(now, pollForVotingLink, effects);
     }
 
     private PartitionState GetPartitionState()
@@ -531,9 +531,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         VoteOutcome.OlderGeneration => OlderGenerationFinding.Of(witness),
         VoteOutcome.Full => ArbiterFullFinding.Of(witness, $"{VoteService.MaxClusters}", $"{VoteService.MaxHistories}"),
         // Nothing was claimed, but the witness has granted its vote to a later view than this stable, quorate one.
-        VoteOutcome.Noted when _lastVerdict.Newest.Packed > ViewId.Packed && _isQuorate && !IsViewChanging =>
+        VoteOutcome.Noted when _lastVerdict.Newest.Packed > CurrentViewId.Packed && _isQuorate && !IsViewChanging =>
             LaterViewFinding.Of(
-                witness, Link is QuorumDiskLink ? "ocf quorum disk init --force" : "ocf arbiter remove"),
+                witness, ConfiguredLink is QuorumDiskLink ? "ocf quorum disk init --force" : "ocf arbiter remove"),
         _ => null,
     };
 }

@@ -13,21 +13,21 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
 
     // The link to the previous witness while a claim needs it; otherwise null. Also null if both witnesses are quorum
     // disks, because the configured link then serves the previous disks too.
-    private (string Address, IWitnessLink Link)? _previous;
+    private (string Address, IWitnessLink Link)? _previousWitness;
 
     /// <summary>The link to the witness that the cluster file names; null if it names none.</summary>
     public IWitnessLink? ConfiguredLink { get; private set; }
 
     /// <summary>The address of the configured witness.</summary>
-    public string Address { get; private set; } = "";
+    public string ConfiguredAddress { get; private set; } = "";
 
     /// <summary>The link to which claims (requests for the vote) are sent; null if there is no witness.</summary>
-    public IWitnessLink? VotingLink => _previous?.Link ?? ConfiguredLink;
+    public IWitnessLink? VotingLink => _previousWitness?.Link ?? ConfiguredLink;
 
     /// <summary>Whether the claim is for a witness that the cluster file no longer names.</summary>
     public bool TargetsPreviousWitness { get; private set; }
 
-    public IEnumerable<IWitnessLink> All => new[] { ConfiguredLink, _previous?.Link }.OfType<IWitnessLink>();
+    public IEnumerable<IWitnessLink> All => new[] { ConfiguredLink, _previousWitness?.Link }.OfType<IWitnessLink>();
 
     /// <summary>Applies new witness options.</summary>
     /// <returns>True if they name a different witness.</returns>
@@ -43,8 +43,8 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
         if (!isSame)
         {
             ConfiguredLink = CreateLink(next);
-            Address = WitnessAddress.Format(next);
-            _previous = null;
+            ConfiguredAddress = WitnessAddress.Format(next);
+            _previousWitness = null;
         }
         return !isSame;
     }
@@ -56,27 +56,27 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     /// <param name="address">
     /// The address at which the store was enrolled; empty if that is unknown, or nothing is claimed.
     /// </param>
-    public void SelectVoter(ulong identity, string address)
+    public void SelectVotingLink(ulong identity, string address)
     {
-        var usesConfigured = address == "" || address == Address || ConfiguredLink?.CanVoteAs(identity) == true;
-        var previous = usesConfigured ? null : WitnessAddress.Parse(address);
-        TargetsPreviousWitness = previous is not null;
+        var usesConfigured = address == "" || address == ConfiguredAddress || ConfiguredLink?.CanVoteAs(identity) == true;
+        var previousOptions = usesConfigured ? null : WitnessAddress.Parse(address);
+        TargetsPreviousWitness = previousOptions is not null;
         if (ConfiguredLink is QuorumDiskLink disks)
         {
             // Previous disks need no link of their own. The configured link serves them, because the two sets of
             // devices may overlap, and a sector must have only one writer.
-            disks.IncludePreviousDevices((previous as QuorumDiskOptions)?.Devices ?? []);
-            if (previous is QuorumDiskOptions) previous = null;
+            disks.IncludePreviousDevices((previousOptions as QuorumDiskOptions)?.Devices ?? []);
+            if (previousOptions is QuorumDiskOptions) previousOptions = null;
         }
 
-        if (previous is null)
+        if (previousOptions is null)
         {
-            _previous = null;
+            _previousWitness = null;
             return;
         }
 
-        var isAlreadyLinked = _previous?.Address == address;
-        if (!isAlreadyLinked) _previous = CreateLink(previous) is { } link ? (address, link) : null;
+        var isAlreadyLinked = _previousWitness?.Address == address;
+        if (!isAlreadyLinked) _previousWitness = CreateLink(previousOptions) is { } link ? (address, link) : null;
     }
 
     private IWitnessLink? CreateLink(WitnessOptions? witness) => witness switch

@@ -6,9 +6,9 @@ namespace Ocf.Resources.Scheduling;
 /// Plans the deletion of obsolete status records from a CIB, which is Pacemaker's document of configuration and status.
 /// A record is obsolete if its resource was removed, or its failure has expired. <see cref="Scheduler"/> runs this.
 /// </summary>
-internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, StepTable table)
+internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, StepTable stepTable)
 {
-    private readonly ParameterChangeDetector _changes = new(state);
+    private readonly ParameterChangeDetector _changeDetector = new(state);
 
     /// <summary>Adds the actions that delete records and clear fail counts to the graph.</summary>
     public void AddActions()
@@ -33,7 +33,7 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
             if (!instance.IsOrphan || isInAnonymousClone || !instance.IsManaged) continue;
             foreach (var node in state.Nodes)
                 if (instance.Records[node.Index] is { } record)
-                    PlanDeletion(record.Id, node, table.GetSteps(instance));
+                    PlanDeletion(record.Id, node, stepTable.GetSteps(instance));
         }
     }
 
@@ -89,18 +89,18 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
         Invariant.That(instance.IsPrimitive);
         if (!IsReachable(node) || instance.IsBlocked || state.Options.Maintenance) return;
         // A guest node runs inside a container resource. If the container cannot start, the node cannot clear anything.
-        if (node.Connection?.Container is { } container && table.GetSteps(container).Start is { IsPossible: false })
+        if (node.Connection?.Container is { } container && stepTable.GetSteps(container).Start is { IsPossible: false })
             return;
 
         // An unmanaged resource that is no longer configured keeps its fail count.
         if (instance is { IsOrphan: true, IsManaged: false }) return;
 
         var failures = new FailCount(state, instance, node);
-        var isOutdated = _changes.HasOutdatedFailure(instance, node);
+        var haveParametersChanged = _changeDetector.HasOutdatedFailure(instance, node);
         var areFailuresObsolete = failures.HasExpired || IsDeletedResource(instance);
         if (node.IsAvailable && !instance.IsContainer && instance.RunningOn.Contains(node))
             areFailuresObsolete |= HasChangedMonitor(instance, node);
-        var mustClear = isOutdated || (failures.Count > 0 && areFailuresObsolete);
+        var mustClear = haveParametersChanged || (failures.Count > 0 && areFailuresObsolete);
         if (!mustClear) return;
         var clear = graph.Add("clear_failcount", instance, node, isRequired: true, "the failure has expired");
         // The instances of an anonymous clone share one fail count, which is named without an instance number.
@@ -115,5 +115,5 @@ internal sealed class CleanupPlanner(ClusterState state, ActionGraph graph, Step
     private bool HasChangedMonitor(Instance instance, Node node) =>
         (instance.Records[node.Index]?.Operations ?? []).Any(each => each.IntervalMs > 0
             && Operations.Find(instance, each.Task, each.IntervalMs) is not null
-            && _changes.HasChanged(instance, node, each));
+            && _changeDetector.HasChanged(instance, node, each));
 }

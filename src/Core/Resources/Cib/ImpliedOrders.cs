@@ -25,11 +25,11 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         foreach (var (first, firstTask, then, thenTask) in constraints.AppliedOrders)
         {
             // Whether a resource must be stopped is known only after its probes.
-            if (firstTask == "stop") Order(FindActions(first, "probe"), FindActions(then, thenTask));
+            if (firstTask == "stop") AddOrderEdges(FindActions(first, "probe"), FindActions(then, thenTask));
 
             // Apply the constraint to all instances of "first". For a clone, only Pacemaker does that.
             if (first.Clone is null || state.HasQuirk(Quirk.OrdersSpanClones))
-                Order(FindActions(first, firstTask), FindActions(then, thenTask));
+                AddOrderEdges(FindActions(first, firstTask), FindActions(then, thenTask));
         }
 
         var byNode = plan.ToLookup(each => each.Node);
@@ -41,9 +41,9 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     private void AddResourceEdges(Instance resource)
     {
         foreach (var child in resource.Children) AddResourceEdges(child);
-        Order(FindActions(resource, "demote", "stop"), FindActions(resource, "promote"));
+        AddOrderEdges(FindActions(resource, "demote", "stop"), FindActions(resource, "promote"));
         if (resource.Kind is ResourceKind.Group or ResourceKind.Clone)
-            Order(FindActions(resource, "probe"), FindActions(resource, "stop"));
+            AddOrderEdges(FindActions(resource, "probe"), FindActions(resource, "stop"));
         if (resource.IsPrimitive)
         {
             AddPrimitiveEdges(resource);
@@ -51,7 +51,7 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         else if (resource is { Clone: not null, Definition.IsImplied: true })
         {
             // An implied clone is part of a bundle. On each node, its instances are probed before any of them starts.
-            OrderOnNodes([.. resource.Children.SelectMany(each => FindActions(each.LeadPrimitive, "probe"))],
+            AddOrderEdgesPerNode([.. resource.Children.SelectMany(each => FindActions(each.LeadPrimitive, "probe"))],
                 FindActions(resource, "start"));
         }
         else if (resource.Kind != ResourceKind.Bundle && state.HasQuirk(Quirk.ChangesInPhases))
@@ -79,12 +79,12 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         var stops = FindActions(resource, "stop");
         // The stop on a lost node is a pseudo-action, which no node executes. The fencing of that node does its work.
         var fencings = stops.Where(stop => stop.IsPseudo).SelectMany(FindFencingActions);
-        Order(FindActions(resource, "demote").Concat(fencings), stops);
-        Order(FindActions(resource, "demote", "stop"), FindActions(resource, "start"));
-        Order(FindActions(resource, "start"), FindActions(resource, "promote"));
-        if (resource.Clone is not null) Order(FindActions(resource, "probe"), FindActions(resource, "start"));
+        AddOrderEdges(FindActions(resource, "demote").Concat(fencings), stops);
+        AddOrderEdges(FindActions(resource, "demote", "stop"), FindActions(resource, "start"));
+        AddOrderEdges(FindActions(resource, "start"), FindActions(resource, "promote"));
+        if (resource.Clone is not null) AddOrderEdges(FindActions(resource, "probe"), FindActions(resource, "start"));
         if (resource.Clone is { Notifies: true })
-            Order(FindActions(resource, "start", "promote"), FindActions(resource, "monitor"));
+            AddOrderEdges(FindActions(resource, "start", "promote"), FindActions(resource, "monitor"));
     }
 
     /// <summary>Starts and promotes a clone's instances one by one, and stops and demotes them in reverse.</summary>
@@ -99,19 +99,19 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
 
     private void AddPrimitiveEdges(Instance primitive)
     {
-        Order(FindActions(primitive, "cancel"), FindActions(primitive, "demote", "start", "promote"));
-        Order(FindActions(primitive, "stop"), FindActions(primitive, "start", "cancel", "delete"));
-        Order(FindActions(primitive, "probe"), FindActions(primitive, "reload-agent", "migrate_to"));
-        Order(FindActions(primitive, "probe", "stop", "demote", "reload-agent"), FindActions(primitive, "monitor"));
-        if (primitive.IsOrphan) Order(FindActions(primitive, "clear_failcount"), FindActions(primitive, "stop"));
+        AddOrderEdges(FindActions(primitive, "cancel"), FindActions(primitive, "demote", "start", "promote"));
+        AddOrderEdges(FindActions(primitive, "stop"), FindActions(primitive, "start", "cancel", "delete"));
+        AddOrderEdges(FindActions(primitive, "probe"), FindActions(primitive, "reload-agent", "migrate_to"));
+        AddOrderEdges(FindActions(primitive, "probe", "stop", "demote", "reload-agent"), FindActions(primitive, "monitor"));
+        if (primitive.IsOrphan) AddOrderEdges(FindActions(primitive, "clear_failcount"), FindActions(primitive, "stop"));
 
         // If the resource's next node is a remote node that is not connected yet, the stop waits for the connection.
         if (primitive.Target?.Connection is { IsActive: false } connection)
-            Order(FindActions(connection, "start"), FindActions(primitive, "stop"));
+            AddOrderEdges(FindActions(connection, "start"), FindActions(primitive, "stop"));
 
         // A resource that does not require fencing still waits for the fencing of nodes on which it was never probed.
         var fences = primitive.NeedsFencing ? [] : _actionsByTask[(null, state.Options.FencingAction)];
-        Order(fences.Where(fence => fence.Node is { } lost && !primitive.IsKnownOn[lost.Index]),
+        AddOrderEdges(fences.Where(fence => fence.Node is { } lost && !primitive.IsKnownOn[lost.Index]),
             FindActions(primitive, "start"));
     }
 
@@ -126,35 +126,35 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         if (namesRole && !state.HasQuirk(Quirk.RivalRolesWait)) return;
         var ends =
             leavingRole == Role.Promoted ? FindActions(leaving, "demote") : FindActions(leaving, "stop", "probe");
-        OrderOnNodes(ends, FindActions(arriving, arrivingRole == Role.Promoted ? "promote" : "start"));
+        AddOrderEdgesPerNode(ends, FindActions(arriving, arrivingRole == Role.Promoted ? "promote" : "start"));
     }
 
     private void AddNodeEdges(Node node, ILookup<string, ClusterAction> actionsByTask)
     {
         // The task "on" unfences the node.
-        Order(actionsByTask["stop"], [.. actionsByTask["on"]]);
+        AddOrderEdges(actionsByTask["stop"], [.. actionsByTask["on"]]);
 
         // Stops free the node's capacity before resources start on it, or migrate to it.
         if (state.Options.CountsCapacity && state.HasQuirk(Quirk.CapacityIsFreedFirst))
-            Order(actionsByTask["stop"],
+            AddOrderEdges(actionsByTask["stop"],
                 [.. actionsByTask["start"].SelectMany(start => FindActions(start.Instance, "start", "migrate_to"))]);
 
         // The remaining edges concern a remote or guest node and its connection.
         if (node.Connection is not { } connection) return;
-        Order(FindActions(connection, "start"), [.. actionsByTask["monitor"]]);
-        Order(FindActions(connection, "stop"), FindActions(connection.Container, "start"));
-        Order(FindActions(connection, "probe"), FindActions(connection.Container, "migrate_to"));
+        AddOrderEdges(FindActions(connection, "start"), [.. actionsByTask["monitor"]]);
+        AddOrderEdges(FindActions(connection, "stop"), FindActions(connection.Container, "start"));
+        AddOrderEdges(FindActions(connection, "probe"), FindActions(connection.Container, "migrate_to"));
 
         // The probes of the resources on the node, and of its container, finish before the connection stops.
-        var inside = state.Primitives.Where(each => each.RunningOn.Contains(node)).Append(connection.Container);
-        Order(inside.SelectMany(each => FindActions(each, "probe")), FindActions(connection, "stop"));
+        var dependentResources = state.Primitives.Where(each => each.RunningOn.Contains(node)).Append(connection.Container);
+        AddOrderEdges(dependentResources.SelectMany(each => FindActions(each, "probe")), FindActions(connection, "stop"));
 
         // A resource that has yet to be probed on the node starts only after the container has been probed.
         foreach (var each in state.Primitives.Where(each => each.IsProbedOn(node) && !each.IsKnownOn[node.Index]))
-            Order(FindActions(connection.Container, "probe"), FindActions(each, "start"));
+            AddOrderEdges(FindActions(connection.Container, "probe"), FindActions(each, "start"));
         // A guest is fenced by the stop of its container.
-        Order(FindActions(connection.Container, "stop"), [.. actionsByTask[state.Options.FencingAction]]);
-        Order(actionsByTask[state.Options.FencingAction], FindActions(connection, "stop", "clear_failcount"));
+        AddOrderEdges(FindActions(connection.Container, "stop"), [.. actionsByTask[state.Options.FencingAction]]);
+        AddOrderEdges(actionsByTask[state.Options.FencingAction], FindActions(connection, "stop", "clear_failcount"));
     }
 
     /// <summary>
@@ -185,15 +185,15 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
     {
         var nonEmptyBatches = batches.Where(batch => batch.Length > 0).ToList();
         foreach (var (earlierActions, laterActions) in nonEmptyBatches.Zip(nonEmptyBatches.Skip(1)))
-            Order(earlierActions, laterActions);
+            AddOrderEdges(earlierActions, laterActions);
     }
 
     /// <summary>Orders each earlier action before the later ones that run on the same node.</summary>
-    private static void OrderOnNodes(ClusterAction[] earlierActions, ClusterAction[] laterActions) =>
-        Array.ForEach(laterActions, then => Order(earlierActions.Where(first => first.Node == then.Node), [then]));
+    private static void AddOrderEdgesPerNode(ClusterAction[] earlierActions, ClusterAction[] laterActions) =>
+        Array.ForEach(laterActions, then => AddOrderEdges(earlierActions.Where(first => first.Node == then.Node), [then]));
 
     /// <summary>Orders each earlier action before each later one, except where that would create a cycle.</summary>
-    private static void Order(IEnumerable<ClusterAction> earlier, ClusterAction[] laterActions)
+    private static void AddOrderEdges(IEnumerable<ClusterAction> earlier, ClusterAction[] laterActions)
     {
         if (laterActions.Length == 0) return;
         var earlierActions = earlier.ToArray();

@@ -11,7 +11,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// <summary>The OCF exit code of a resource that runs in the promoted role.</summary>
     private const int RunningPromoted = 8;
 
-    private readonly ParameterChangeDetector _changes = new(state);
+    private readonly ParameterChangeDetector _changeDetector = new(state);
 
     /// <summary>Adds the monitors that one primitive needs after the plan, and cancels the others.</summary>
     public void AddMonitors(ResourceSteps steps)
@@ -19,16 +19,16 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         var instance = steps.Instance;
         var isStarting = steps.Start is { IsPlanned: true };
         // The node on which the resource runs after the plan; null if there is none.
-        var node = isStarting ? instance.Target : FindUnchangedNode(steps);
+        var finalNode = isStarting ? instance.Target : FindUnchangedNode(steps);
         if (instance.IsBlocked) return;
         var role = GetRoleAfterPlan(steps);
         // Maintenance ends the monitors too; a resource that is only unmanaged is still watched.
-        var isUnderMaintenance = node is { IsUnderMaintenance: true } || instance.Meta.GetBoolean("maintenance")
+        var isUnderMaintenance = finalNode is { IsUnderMaintenance: true } || instance.Meta.GetBoolean("maintenance")
             || state.Options.Maintenance;
         // An unmanaged resource survives the loss of quorum even if the policy is to stop, but gets no new monitor.
         var shouldStopForQuorum = !state.HasQuorum && state.Options.QuorumPolicy == QuorumPolicy.Stop
             && !Placement.IsManaged(instance);
-        if (!isUnderMaintenance && !shouldStopForQuorum) StartMissingMonitors(steps, node, role, isStarting);
+        if (!isUnderMaintenance && !shouldStopForQuorum) StartMissingMonitors(steps, finalNode, role, isStarting);
 
         // Cancel monitors only if the plan gives the resource an active role. A stop ends them anyway.
         var willBeActive = instance.NextRole > Role.Stopped;
@@ -38,12 +38,12 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             var isUsable = activeNode is { IsOnline: true, IsUnclean: false, IsStandby: false, IsPending: false }
                 && (activeNode.IsRemote || !activeNode.IsShuttingDown);
             if (!isUsable) continue;
-            var stopsHere = activeNode != (instance.Target ?? node);
+            var isLeavingNode = activeNode != (instance.Target ?? finalNode);
             var roleToMonitor = isUnderMaintenance ? Role.Unknown : role; // Unknown cancels all monitors.
-            CancelObsoleteMonitors(instance, activeNode, stopsHere, roleToMonitor);
+            CancelObsoleteMonitors(instance, activeNode, isLeavingNode, roleToMonitor);
         }
 
-        Invariant.That(node is null || instance.IsPrimitive);
+        Invariant.That(finalNode is null || instance.IsPrimitive);
     }
 
     /// <summary>
@@ -66,7 +66,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
 
             if (node is null || !AppliesToRole(operation.Role, role)) continue;
             var mustStart =
-                isStarting || IsReconnected(node) || !HasCurrentMonitor(instance, node, operation.IntervalMs);
+                isStarting || LosesMonitorsWithConnection(node) || !HasUpToDateMonitor(instance, node, operation.IntervalMs);
             if (!mustStart) continue;
             var monitor = graph.Add("monitor", instance, node, isRequired: true, "recurring", operation.IntervalMs);
             if (isStarting && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);
@@ -78,7 +78,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// Whether a node's monitors must be started again. The monitors of a remote node end when its connection resource
     /// restarts, but not when that resource migrates.
     /// </summary>
-    private bool IsReconnected(Node node) => !node.IsOnline
+    private bool LosesMonitorsWithConnection(Node node) => !node.IsOnline
         || (node.Connection is { } connection
             && table.GetSteps(connection) is { Start.IsPlanned: true, IsMigrating: false });
 
@@ -104,7 +104,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         monitorRole == Role.Unknown ? role != Role.Promoted : monitorRole == role;
 
     /// <summary>
-    /// Whether the node runs a monitor with this interval. Unlike <see cref="HasCurrentMonitor"/>, this does not ask
+    /// Whether the node runs a monitor with this interval. Unlike <see cref="HasUpToDateMonitor"/>, this does not ask
     /// whether that monitor is up to date.
     /// </summary>
     private static bool HasRunningMonitor(Instance instance, Node node, long intervalMs)
@@ -122,7 +122,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// Whether the node already runs the monitor with this interval, and need not restart it because of changed
     /// parameters or an expired failure.
     /// </summary>
-    private bool HasCurrentMonitor(Instance instance, Node node, long intervalMs)
+    private bool HasUpToDateMonitor(Instance instance, Node node, long intervalMs)
     {
         Invariant.That(intervalMs > 0);
         var lastChangeCall = FindLastStateChangeCall(instance, node, ignoresRoleChanges: false);
@@ -136,7 +136,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
             if (hasExpiredFailure) continue;
 
             // A node that is shutting down does not restart a monitor for changed parameters.
-            if (node.IsShuttingDown || !_changes.HasChanged(instance, node, operation)) return true;
+            if (node.IsShuttingDown || !_changeDetector.HasChanged(instance, node, operation)) return true;
         }
         return false;
     }
@@ -173,7 +173,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
     /// Cancels the monitors on a node that are no longer wanted. If the resource stops there, its configured monitors
     /// end with it and need no cancellation. With the role <c>Unknown</c>, no monitor is wanted.
     /// </summary>
-    private void CancelObsoleteMonitors(Instance instance, Node node, bool stopsHere, Role role)
+    private void CancelObsoleteMonitors(Instance instance, Node node, bool isLeavingNode, Role role)
     {
         Invariant.That(instance.RunningOn.Contains(node));
         var wantsAnyMonitor = role != Role.Unknown;
@@ -196,9 +196,9 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
                 isWanted |= wantsAnyMonitor && operation.Role != Role.Stopped && AppliesToRole(operation.Role, role);
             }
 
-            if (isWanted || (stopsHere && isConfigured)) continue;
+            if (isWanted || (isLeavingNode && isConfigured)) continue;
             // This monitor is for another role. If its parameters have changed too, Pacemaker treats it as ended.
-            if (isConfigured && wantsAnyMonitor && _changes.HasChanged(instance, node, runningMonitor)) continue;
+            if (isConfigured && wantsAnyMonitor && _changeDetector.HasChanged(instance, node, runningMonitor)) continue;
             // A monitor that is no longer configured is cancelled only with the option stop-orphan-actions.
             if (isConfigured || state.Options.StopOrphanActions)
                 graph.Add(
@@ -220,11 +220,11 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
         {
             var isReachable = node is { IsOnline: true, IsUnclean: false, IsPending: false };
             if (!node.IsAvailable && !isReachable) continue;
-            var keepsRunning = HasRunningMonitor(instance, node, operation.IntervalMs)
+            var monitorKeepsRunning = HasRunningMonitor(instance, node, operation.IntervalMs)
                 && steps.FindStopOn(node) is not { IsPlanned: true };
-            if (node == activeNode && keepsRunning)
+            if (node == activeNode && monitorKeepsRunning)
                 graph.Add("cancel", instance, node, isRequired: true, "active there", operation.IntervalMs);
-            if (node != activeNode && !keepsRunning)
+            if (node != activeNode && !monitorKeepsRunning)
                 graph.Add("monitor", instance, node, isRequired: true, "must stay stopped there", operation.IntervalMs);
         }
     }

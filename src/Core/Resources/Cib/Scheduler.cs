@@ -27,10 +27,10 @@ public static class Scheduler
         var state = new ClusterState(input) { HasQuirk = hasQuirk, PromotionScoreOf = ReadPromotionScore };
         var (nodes, resources) = ImpliedResourceExpander.ExpandAll(input);
         new NodeReader(state).Read(nodes);
-        var tree = new InstanceBuilder(state);
-        tree.Build(resources);
+        var instanceBuilder = new InstanceBuilder(state);
+        instanceBuilder.Build(resources);
         RemoteNodes.LinkConnections(state);
-        new HistoryReader(state, tree).Read();
+        new HistoryReader(state, instanceBuilder).Read();
 
         // Score the nodes, and choose one for each resource.
         new Preferences(state).Apply();

@@ -11,7 +11,7 @@ internal static class ShutdownLocks
     public static void Apply(ClusterState state)
     {
         Invariant.That(state.Options.ShutdownLock);
-        var limit = state.Options.ShutdownLockLimit;
+        var limitSeconds = state.Options.ShutdownLockLimit;
         foreach (var node in state.Nodes.Where(each => !each.IsUnclean))
         foreach (var record in node.Record?.Resources ?? [])
         {
@@ -23,8 +23,8 @@ internal static class ShutdownLocks
             // record.ShutdownLock is the time at which it was locked, or zero if it was not. That lock lasts until the
             // limit has passed. A limit of zero means forever.
             var isLocked = instance.IsActive
-                ? node.IsShuttingDown && instance.RunningOn is [var home] && home == node
-                : record.ShutdownLock > 0 && (limit == 0 || state.Input.Now <= record.ShutdownLock + limit);
+                ? node.IsShuttingDown && instance.RunningOn is [var onlyNode] && onlyNode == node
+                : record.ShutdownLock > 0 && (limitSeconds == 0 || state.Input.Now <= record.ShutdownLock + limitSeconds);
             if (!isLocked) continue;
             foreach (var other in state.Nodes.Where(each => each != node))
                 instance.Scores[other.Index] = Score.MinusInfinity;

@@ -14,7 +14,7 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
             Array.Exists(state.Primitives, each => IsUnfencingDevice(each) || each.Meta["requires"] == "unfencing");
         if (!usesUnfencing) return;
         var devices = Array.FindAll(state.Primitives, IsUnfencingDevice);
-        var hasAgentChanged = Array.Exists(devices, HasOtherAgent);
+        var hasAgentChanged = Array.Exists(devices, RunsWithOutdatedAgent);
         var dependentActions = graph.Actions.FindAll(RequiresUnfencing);
         foreach (var node in state.Nodes)
         {
@@ -64,7 +64,7 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
     }
 
     /// <summary>Whether a device runs on some node with another agent than the one that is configured now.</summary>
-    private bool HasOtherAgent(Instance device) =>
+    private bool RunsWithOutdatedAgent(Instance device) =>
         Array.Exists(device.RunningOn, node => state.ObsoleteRecords.Contains((device.GetActionId(node), node)));
 
     /// <summary>
@@ -73,11 +73,11 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
     /// </summary>
     private bool HaveParametersChanged(Instance device, Node node)
     {
-        if (node.Attributes["#digests-all"] is not { } recorded || state.Input.Digest is not { } digest) return false;
+        if (node.Attributes["#digests-all"] is not { } recordedChecksums || state.Input.Digest is not { } computeChecksum) return false;
         var parameters =
             (state.Rules with { NodeAttributes = node.Attributes }).MergeBlocks(device.Definition.Parameters);
         // For each device, the attribute has an entry that ends with ":AGENT:CHECKSUM".
         return !parameters.All.Any(ParameterChangeDetector.IsMasked)
-            && !recorded.Contains($":{device.Definition.Type}:{digest(parameters.All)}", StringComparison.Ordinal);
+            && !recordedChecksums.Contains($":{device.Definition.Type}:{computeChecksum(parameters.All)}", StringComparison.Ordinal);
     }
 }

@@ -56,7 +56,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     private LocalCopy Local => input.Local;
 
     /// <summary>The nodes that can take part in the election: this one, and the members that may hold a copy.</summary>
-    private NodeSet Reachable => (input.Nodes & input.Members) + input.Self;
+    private NodeSet MemberCopies => (input.Nodes & input.Members) + input.Self;
 
     /// <summary>
     /// Declines the promotion, but waits first if the attempt is younger than <see cref="MinAttemptDuration"/>.
@@ -71,7 +71,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         if (isOwnElection && !Record.IsElecting) return BecomePrimary();
 
         // Give up if the copies on the members cannot elect this one, unless an operator has forced it.
-        var cannotWin = Record.Forced != input.Self && (Record.IsForeign(Local) || !HaveEveryWrite(Reachable));
+        var cannotWin = Record.Forced != input.Self && (Record.IsForeign(Local) || !HaveEveryWrite(MemberCopies));
         // The manager cannot run another action on this database instance during an attempt, so the attempt must end.
         var isOverdue = input.IsElectionStalled || input.Age >= input.PromotionTimeout - PromotionMargin;
         var isBlockedByProcedure = Record.Procedure is { HoldsElections: true };
@@ -88,29 +88,29 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         var isChosenByOperator = Record.Forced == input.Self;
 
         // This copy counts as having answered, because it is frozen before it wins.
-        var answered = Reachable.Where(_state.HasAnswered) + input.Self;
+        var answered = MemberCopies.Where(_state.HasAnswered) + input.Self;
 
         // After the timeout, a forced candidate that is not streaming gives up on the WAL of copies that are ahead.
         if (isChosenByOperator && input.Age >= ForcedTimeout && !Local.IsStreaming)
             answered -= answered.Where(IsAhead);
 
         // Only the copies whose WAL this one has, or can fetch, count towards its proof.
-        var withinReach = Succession.FindNodesWithinReach(_state, answered, input.Self);
+        var fetchableCopies = Succession.FindNodesWithFetchableWal(_state, answered, input.Self);
         // True only if the operator has forced this node and it could not win otherwise.
-        var isForced = Succession.IsForced(_state, input.Nodes, answered, input.Self);
-        if (input.Age >= AnswerTimeout && !isChosenByOperator && HasBetterCandidate(answered, withinReach))
+        var needsForce = Succession.WinsOnlyByForce(_state, input.Nodes, answered, input.Self);
+        if (input.Age >= AnswerTimeout && !isChosenByOperator && HasBetterCandidate(answered, fetchableCopies))
             return GiveUp(input);
 
         // Wait for more answers. Even a forced candidate waits a while if running copies could complete a proof.
-        var mayGetProof =
-            input.Age < ForcedTimeout && HaveEveryWrite(answered | Reachable.Where(_state.IsServerRunning));
-        var awaitsProof = !HaveEveryWrite(withinReach) && (!isForced || mayGetProof);
-        if (awaitsProof || AwaitsOptionalAnswer(input.Age, withinReach))
+        var mayStillGetProof =
+            input.Age < ForcedTimeout && HaveEveryWrite(answered | MemberCopies.Where(_state.IsServerRunning));
+        var awaitsProof = !HaveEveryWrite(fetchableCopies) && (!needsForce || mayStillGetProof);
+        if (awaitsProof || AwaitsOptionalAnswer(input.Age, fetchableCopies))
             return FreezeUnlessResuming() ?? new CopyStep.Wait();
 
         // Only an operator can choose among several databases, or accept a timeline that the record has not assigned.
-        if (!isForced && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
-        if (Local.Data == CopyData.Whole) return CatchUp(withinReach, isForced);
+        if (!needsForce && Succession.IsAmbiguous(_state, answered)) return GiveUp(input);
+        if (Local.Data == CopyData.Whole) return CatchUp(fetchableCopies, needsForce);
 
         // This copy has no usable data. It may create the database only if no copy that answered has any.
         var areAllEmpty = _state.ReportsOf(answered).All(each => each.Copy.Data == CopyData.None);
@@ -119,8 +119,8 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     }
 
     /// <summary>Whether to wait a little for a copy that the proof does not need, but that may have more WAL.</summary>
-    private bool AwaitsOptionalAnswer(TimeSpan age, NodeSet withinReach) =>
-        age < AnswerTimeout && !(Reachable - withinReach).Where(MayBeAhead).IsEmpty;
+    private bool AwaitsOptionalAnswer(TimeSpan age, NodeSet fetchableCopies) =>
+        age < AnswerTimeout && !(MemberCopies - fetchableCopies).Where(MayBeAhead).IsEmpty;
 
     /// <summary>Returns the next step after this copy has won the election: it resumes, or is promoted.</summary>
     private CopyStep BecomePrimary()
@@ -145,7 +145,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
         .Select(each => Math.Max(each.Copy.NewestTimeline, each.Copy.Position.Timeline)).Append(Record.Timeline).Max();
 
     /// <summary>Whether this copy, which was stopped cleanly as the primary, continues its timeline.</summary>
-    private bool WillResumeTimeline =>
+    private bool WillResume =>
         StandbyRules.MayResume(Record, input) && Record.Forced != input.Self
             && HighestUsedTimeline == Local.Position.Timeline;
 
@@ -153,7 +153,7 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// Returns the next step that freezes this copy, or null if it will resume: a stopped server is already frozen, and
     /// one that resumes has nothing to replay.
     /// </summary>
-    private CopyStep? FreezeUnlessResuming() => WillResumeTimeline ? null : StandbyRules.NextFreezeStep(Local);
+    private CopyStep? FreezeUnlessResuming() => WillResume ? null : StandbyRules.NextFreezeStep(Local);
 
     private bool HaveEveryWrite(NodeSet copies) => Succession.FindMissingNodes(_state, input.Nodes, copies).IsEmpty;
 
@@ -164,10 +164,10 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// Whether another copy should be promoted instead. The manager chose before the copies had answered, and the
     /// answers may show that this copy cannot get the WAL that it needs, or that another has nothing left to replay.
     /// </summary>
-    private bool HasBetterCandidate(NodeSet answered, NodeSet withinReach)
+    private bool HasBetterCandidate(NodeSet answered, NodeSet fetchableCopies)
     {
         // A copy that the proof needs is ahead of this one, and cannot send its WAL.
-        if (HaveEveryWrite(answered) && !HaveEveryWrite(withinReach)) return true;
+        if (HaveEveryWrite(answered) && !HaveEveryWrite(fetchableCopies)) return true;
 
         // This copy is still replaying its own WAL, and another one could serve at once.
         var isOnlyReplaying = Local is { IsReplaying: true, Upstream: null };
@@ -193,29 +193,29 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// <summary>
     /// Fetches missing WAL from the furthest copy that answered, and commits the win once none is ahead.
     /// </summary>
-    private CopyStep CatchUp(NodeSet answered, bool isForced)
+    private CopyStep CatchUp(NodeSet fetchableCopies, bool needsForce)
     {
         // The sources are the other copies of this database, furthest first. A copy on a timeline that the record has
         // not assigned is left out. That test is skipped if the cluster is adopting a database of which it has no
         // record yet.
-        var isAdopted = Record.Primary is null || Record.IsForeign(Local);
-        CopyReport[] others =
+        var isAdoptingDatabase = Record.Primary is null || Record.IsForeign(Local);
+        CopyReport[] sources =
         [
-            .. _state.ReportsOf(answered - input.Self)
+            .. _state.ReportsOf(fetchableCopies - input.Self)
                 .Where(each => each.Copy.Data == CopyData.Whole && each.Copy.System == Local.System)
-                .Where(each => isAdopted || each.Copy.Position.Timeline <= Record.Timeline)
+                .Where(each => isAdoptingDatabase || each.Copy.Position.Timeline <= Record.Timeline)
                 .OrderByDescending(each => each.Copy.Position.Rank),
         ];
-        var isBehind = others is [var best, ..] && Local.Position.IsBehind(best.Copy.Position);
+        var isBehind = sources is [var furthest, ..] && Local.Position.IsBehind(furthest.Copy.Position);
 
         // A forced candidate that cannot follow a source wins with the WAL that it has.
-        var skipsCatchUp = isForced && Local.Obstacle != FollowObstacle.None;
+        var skipsCatchUp = needsForce && Local.Obstacle != FollowObstacle.None;
         if (!isBehind || skipsCatchUp)
-            return FreezeUnlessResuming() ?? new CopyStep.Commit(BuildWinningRecord(others, isForced));
+            return FreezeUnlessResuming() ?? new CopyStep.Commit(BuildWinningRecord(sources, needsForce));
 
         // Choose the furthest copy that is ahead and accepts sessions. There may be none: a copy that cannot send its
         // WAL still counts as within reach until this copy's own position is final.
-        var source = Array.Find(others, each => each.Copy.IsSource && IsAhead(each.Node))?.Node;
+        var source = Array.Find(sources, each => each.Copy.IsSource && IsAhead(each.Node))?.Node;
 
         // Freeze before following a new source, or giving up. Until then, this copy's position may be too low, so that
         // it only seems to be behind.
@@ -232,25 +232,25 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     /// acknowledged write) at once, so that a failover is possible even if this node is lost before any standby follows
     /// it.
     /// </summary>
-    private DatabaseRecord BuildWinningRecord(CopyReport[] others, bool isForced)
+    private DatabaseRecord BuildWinningRecord(CopyReport[] others, bool needsForce)
     {
         var isAsync = input.Settings.Mode == ReplicationMode.Async;
         var awaited = others.Where(each => !input.NeverSyncNodes.Contains(each.Node)).Select(each => each.Name);
         var rule = isAsync ? SyncRule.Alone : SyncRule.Awaiting(awaited);
         var copiesAtSamePosition =
             others.Where(each => each.Copy.Position == Local.Position).Select(each => each.Name).ToArray();
-        var completeCopies = FindCompleteCopies(copiesAtSamePosition, isForced);
+        var completeCopies = FindCompleteCopies(copiesAtSamePosition, needsForce);
 
         // A restart procedure that was switching the primary is done with that stage.
         var record =
             Record.Procedure?.Stage == DatabaseStage.Switching ? Record.WithStage(DatabaseStage.Following) : Record;
-        var timelineStep = isForced && Record.Primary is null ? TimelinesSkippedWithoutRecord : 1;
+        var timelineStep = needsForce && Record.Primary is null ? TimelinesSkippedWithoutRecord : 1;
         var isNewlyCreated = Local.Origin == CopyOrigin.Created && Local.System != Record.System;
         return record with
         {
             System = Local.System, Primary = input.Name, IsElecting = false, Forced = null, Rule = rule,
-            Timeline = HighestUsedTimeline + (WillResumeTimeline ? 0 : timelineStep),
-            ResumedAt = WillResumeTimeline ? Local.Position.Lsn : 0,
+            Timeline = HighestUsedTimeline + (WillResume ? 0 : timelineStep),
+            ResumedAt = WillResume ? Local.Position.Lsn : 0,
             Holders = PrimaryRules.ExtendHolders(completeCopies, rule, _state.HasCopy),
             Near = isAsync ? copiesAtSamePosition : [],
             // A new database must not write to the WAL archive until its primary has checked whose archive that is.
@@ -259,13 +259,13 @@ internal sealed class CandidateRules(CopyInput input, DatabaseState published)
     }
 
     /// <summary>Returns other copies that together have every acknowledged write; none if that is unknown.</summary>
-    private IReadOnlyList<CopyName> FindCompleteCopies(CopyName[] copiesAtSamePosition, bool isForced)
+    private IReadOnlyList<CopyName> FindCompleteCopies(CopyName[] copiesAtSamePosition, bool needsForce)
     {
         // One copy at the same position has every write.
         if (copiesAtSamePosition.Length > 0) return copiesAtSamePosition[..1];
 
         // No other copy is known to have them after a forced failover, or an asynchronous one (Near is not empty).
-        if (isForced || Record.Near.Count > 0) return [];
+        if (needsForce || Record.Near.Count > 0) return [];
 
         // Otherwise the previous primary has every write. If this node was the previous primary, the holders have them.
         if (Record.Primary is { } previous && previous.Node != input.Self) return new[] { previous };

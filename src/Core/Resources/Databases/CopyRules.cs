@@ -35,8 +35,8 @@ internal static class CopyRules
 
         // While part of the data is missing, keep reporting the last position. The part may come back in an older
         // state, and only a comparison with that position would reveal the rollback.
-        if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var last })
-            local = local with { System = last.System, Id = last.Id, Position = last.Position, Forks = last.Forks };
+        if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var lastReport })
+            local = local with { System = lastReport.System, Id = lastReport.Id, Position = lastReport.Position, Forks = lastReport.Forks };
 
         // The keeper is about to start a stopped server with whole data, so report it as starting. It will replay WAL,
         // unless it was stopped cleanly as the primary and can resume that role.
@@ -108,14 +108,14 @@ internal static class CopyRules
     /// </summary>
     private static bool IsRolledBack(CopyInput input)
     {
-        if (input.Local is not { Data: CopyData.Whole, Server: ServerState.Down, IsFinal: true, Position: var end })
+        if (input.Local is not { Data: CopyData.Whole, Server: ServerState.Down, IsFinal: true, Position: var localEnd })
             return false;
-        if (input.State?.ReportOf(input.Self) is not { } last || last.Name != input.Name) return false;
+        if (input.State?.ReportOf(input.Self) is not { } lastReport || lastReport.Name != input.Name) return false;
 
         // IsBehind compares timelines first, which is not enough: a standby may have reported a timeline of which it
         // had no WAL record yet. So the LSN must be lower too. TornBytes, the bytes of an unfinished last record, are
         // added to the local LSN, because the reported LSN may have included them.
-        var reported = last.Copy.Position;
-        return end.IsBehind(reported) && end.Lsn + input.Details.TornBytes < reported.Lsn;
+        var reported = lastReport.Copy.Position;
+        return localEnd.IsBehind(reported) && localEnd.Lsn + input.Details.TornBytes < reported.Lsn;
     }
 }

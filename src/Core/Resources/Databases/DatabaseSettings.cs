@@ -52,12 +52,12 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
         key => resource.Parameters.FirstOrDefault(each => each.Key == key && each.Value != "").Value;
 
     /// <summary>Reads the settings from an agent's parameters.</summary>
-    /// <param name="parameter">Looks up a parameter, and returns null if it is not set.</param>
+    /// <param name="getParameter">Looks up a parameter, and returns null if it is not set.</param>
     /// <param name="fault">The first invalid parameter, whose default is used instead.</param>
-    public static DatabaseSettings Read(Func<string, string?> parameter, out (string Key, string Message)? fault)
+    public static DatabaseSettings Read(Func<string, string?> getParameter, out (string Key, string Message)? fault)
     {
-        var modeText = parameter(ModeKey);
-        var maxLagText = parameter(MaxLagKey);
+        var modeText = getParameter(ModeKey);
+        var maxLagText = getParameter(MaxLagKey);
         ReplicationMode? mode = modeText switch
         {
             null or "sync" => ReplicationMode.Sync,
@@ -65,9 +65,9 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
             "async" => ReplicationMode.Async,
             _ => null,
         };
-        var lag = maxLagText is null ? DefaultMaxLagBytes : ParseSize(maxLagText);
+        var maxLagBytes = maxLagText is null ? DefaultMaxLagBytes : ParseSize(maxLagText);
         fault = FindFault();
-        return new DatabaseSettings(mode ?? ReplicationMode.Sync, lag ?? DefaultMaxLagBytes, ParseNames(NodesKey))
+        return new DatabaseSettings(mode ?? ReplicationMode.Sync, maxLagBytes ?? DefaultMaxLagBytes, ParseNames(NodesKey))
         {
             NeverSyncNames = ParseNames(NeverSyncKey), HasArchive = IsSet(StanzaKey) || IsSet(RestoreKey),
             HasBackups = IsSet(StanzaKey) || IsSet(BackupKey),
@@ -76,7 +76,7 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
         (string Key, string Message)? FindFault()
         {
             if (mode is null) return (ModeKey, $"'{ModeKey}' is sync, strict or async, not '{modeText}'");
-            if (lag is null)
+            if (maxLagBytes is null)
                 return (MaxLagKey, $"'{MaxLagKey}' is a size in B, kB, MB or GB, such as 16MB, not '{maxLagText}'");
             if (maxLagText is not null && mode != ReplicationMode.Async)
                 return (MaxLagKey, $"'{MaxLagKey}' needs '{ModeKey}: async'");
@@ -88,10 +88,10 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
             return null;
         }
 
-        bool IsSet(string key) => parameter(key) is not null;
+        bool IsSet(string key) => getParameter(key) is not null;
 
         string[] ParseNames(string key) =>
-            parameter(key)?.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) ?? [];
+            getParameter(key)?.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries) ?? [];
     }
 
     /// <summary>
@@ -99,13 +99,13 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     /// </summary>
     public static ulong? ParseSize(string text)
     {
-        var digits = text.TakeWhile(char.IsAsciiDigit).Count();
+        var digitCount = text.TakeWhile(char.IsAsciiDigit).Count();
         // The unit is 2 to the power of this number, which is null for an unknown unit.
-        int? shift = text[digits..].Trim() switch { "" or "B" => 0, "kB" => 10, "MB" => 20, "GB" => 30, _ => null };
-        var isNumber = ulong.TryParse(text.AsSpan(0, digits), CultureInfo.InvariantCulture, out var number);
-        if (!isNumber || shift is null) return null;
-        var overflows = number > ulong.MaxValue >> shift;
-        return overflows ? null : number << shift;
+        int? unitShift = text[digitCount..].Trim() switch { "" or "B" => 0, "kB" => 10, "MB" => 20, "GB" => 30, _ => null };
+        var isNumber = ulong.TryParse(text.AsSpan(0, digitCount), CultureInfo.InvariantCulture, out var number);
+        if (!isNumber || unitShift is null) return null;
+        var overflows = number > ulong.MaxValue >> unitShift;
+        return overflows ? null : number << unitShift;
     }
 
     /// <summary>Whether the named node may hold a copy.</summary>

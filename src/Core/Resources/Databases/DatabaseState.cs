@@ -33,14 +33,14 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
     }
 
     /// <summary>Returns the state after a change of one entry: the record or a copy's report.</summary>
-    /// <param name="value">The entry's encoded content, or null if the entry was deleted.</param>
-    public DatabaseState With(string key, string? value, ulong revision)
+    /// <param name="text">The entry's encoded content, or null if the entry was deleted.</param>
+    public DatabaseState With(string key, string? text, ulong revision)
     {
         // The entry's name is the last segment of its key.
         var name = key[(key.LastIndexOf(StateLimits.Below) + 1)..];
         if (name != DatabaseKeys.RecordName)
         {
-            var report = DatabaseKeys.Parse<CopyReport>(value);
+            var report = DatabaseKeys.Parse<CopyReport>(text);
             if (report is not null && DatabaseKeys.GetReportName(report.Node) == name) return With(report);
             // A deleted or invalid entry removes the report.
             return this with { Reports = [.. Reports.Where(each => DatabaseKeys.GetReportName(each.Node) != name)] };
@@ -49,10 +49,10 @@ internal sealed record DatabaseState(DatabaseRecord Record, ulong Revision, IRea
         // Discard a record of another generation of the cluster. It comes from a backup or a recovered minority, and
         // may lack later elections, so it could name an outdated copy as the primary. Only its timeline is kept, so
         // that no timeline is assigned twice.
-        var record = DatabaseKeys.Parse<DatabaseRecord>(value);
+        var record = DatabaseKeys.Parse<DatabaseRecord>(text);
         if (record is null || record.Generation != Record.Generation)
             record = CreateEmpty(Record.Generation).Record with { Timeline = record?.Timeline ?? 0 };
-        return this with { Record = record, Revision = value is null ? 0 : revision };
+        return this with { Record = record, Revision = text is null ? 0 : revision };
     }
 
     public DatabaseState With(CopyReport report) => this with

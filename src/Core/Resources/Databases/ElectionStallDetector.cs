@@ -20,13 +20,13 @@ internal sealed class ElectionStallDetector
 
     private const int CommitsPerStep = 3;
 
-    private Milestone _lastMilestone;
+    private ElectionProgress _lastProgress;
 
     // The age of the attempt when it last made progress.
-    private TimeSpan _reachedAt;
+    private TimeSpan _ageAtLastProgress;
 
     // How long the last opening commit took.
-    private TimeSpan _commitTime;
+    private TimeSpan _lastCommitDuration;
 
     // This node's latest attempt and the one before it, each with the time that it has waited for its opening commit.
     // A field is reset to attempt zero once that commit has been seen.
@@ -37,29 +37,29 @@ internal sealed class ElectionStallDetector
     /// </summary>
     public CopyInput Observe(CopyInput input)
     {
-        var milestone = GetMilestone(input);
-        var isNewAttempt = milestone.Attempt != _lastMilestone.Attempt && milestone.Attempt != 0;
+        var progress = GetProgress(input);
+        var isNewAttempt = progress.Attempt != _lastProgress.Attempt && progress.Attempt != 0;
         if (isNewAttempt)
         {
             if (_currentAttempt.Attempt != 0) _previousAttempt = _currentAttempt;
-            _currentAttempt = (milestone.Attempt, input.Age);
+            _currentAttempt = (progress.Attempt, input.Age);
         }
 
-        if (milestone != _lastMilestone) _reachedAt = input.Age;
-        _lastMilestone = milestone;
+        if (progress != _lastProgress) _ageAtLastProgress = input.Age;
+        _lastProgress = progress;
         MeasureCommit(input);
-        var timeWithoutProgress = input.Age - _reachedAt;
-        var isStalled = timeWithoutProgress >= Timeout && timeWithoutProgress >= CommitsPerStep * _commitTime;
+        var timeWithoutProgress = input.Age - _ageAtLastProgress;
+        var isStalled = timeWithoutProgress >= Timeout && timeWithoutProgress >= CommitsPerStep * _lastCommitDuration;
         return input with { IsElectionStalled = isStalled };
     }
 
-    private static Milestone GetMilestone(CopyInput input)
+    private static ElectionProgress GetProgress(CopyInput input)
     {
-        if (input.State is not { } state) return new Milestone(input.Attempt);
+        if (input.State is not { } state) return new ElectionProgress(input.Attempt);
         var isOwnElection = state.Record.Attempt == input.Attempt;
         return isOwnElection
-            ? new Milestone(input.Attempt, state.Revision, input.Nodes.Where(state.HasAnswered), input.Local.Position)
-            : new Milestone(input.Attempt);
+            ? new ElectionProgress(input.Attempt, state.Revision, input.Nodes.Where(state.HasAnswered), input.Local.Position)
+            : new ElectionProgress(input.Attempt);
     }
 
     /// <summary>
@@ -75,19 +75,19 @@ internal sealed class ElectionStallDetector
         // The previous attempt's commit has arrived late. It took that attempt's wait, plus the age of this attempt.
         if (committedAttempt == _previousAttempt.Attempt)
         {
-            _commitTime = _previousAttempt.Waited + input.Age;
+            _lastCommitDuration = _previousAttempt.Waited + input.Age;
             _previousAttempt = default;
         }
 
         if (committedAttempt == _currentAttempt.Attempt)
         {
-            _commitTime = _currentAttempt.Waited;
+            _lastCommitDuration = _currentAttempt.Waited;
             _previousAttempt = default;
             _currentAttempt = default;
         }
     }
 
     /// <summary>A candidate makes progress when its commit lands, a copy answers, or WAL arrives.</summary>
-    private readonly record struct Milestone(
+    private readonly record struct ElectionProgress(
         ulong Attempt, ulong Revision = 0, NodeSet Answered = default, WalPosition Position = default);
 }

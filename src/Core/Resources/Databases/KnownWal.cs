@@ -33,13 +33,13 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
     }
 
     /// <summary>Returns the WAL of the furthest copy of the present database, even if its node is offline.</summary>
-    /// <param name="atLeast">A position that was reported earlier. It is used if no copy is that far now.</param>
-    public static KnownWal FromFurthestCopy(DatabaseState state, WalPosition atLeast, NodeSet nodes)
+    /// <param name="minPosition">A position that was reported earlier. It is used if no copy is that far now.</param>
+    public static KnownWal FromFurthestCopy(DatabaseState state, WalPosition minPosition, NodeSet nodes)
     {
         var furthest = state.ReportsOf(nodes).Where(each => state.HasCopy(each.Name))
             .MaxBy(each => each.Copy.Position.Rank);
-        return furthest is null || furthest.Copy.Position.IsBehind(atLeast)
-            ? new KnownWal(state.Record.System, atLeast)
+        return furthest is null || furthest.Copy.Position.IsBehind(minPosition)
+            ? new KnownWal(state.Record.System, minPosition)
             : new KnownWal(furthest.Copy.System, furthest.Copy.Position, furthest.Node);
     }
 
@@ -47,16 +47,16 @@ internal sealed record KnownWal(ulong System, WalPosition End, NodeId? Holder = 
     /// Returns the absent nodes whose copies may have acknowledged commits that the present copies lack. An absent
     /// node's last report may be outdated, so while any is returned, no restore can claim to reach the latest state.
     /// </summary>
-    public static NodeSet FindAbsentCopiesPossiblyAhead(DatabaseState state, NodeSet nodes, NodeSet present)
+    public static NodeSet FindAbsentCopiesPossiblyAhead(DatabaseState state, NodeSet nodes, NodeSet presentNodes)
     {
         if (state.Record.Primary is null) return NodeSet.Empty;
-        var presentHaveEveryCommit = Succession.FindMissingNodes(state, nodes, present).IsEmpty;
+        var presentHaveEveryCommit = Succession.FindMissingNodes(state, nodes, presentNodes).IsEmpty;
         if (presentHaveEveryCommit) return NodeSet.Empty;
 
         // Return every absent copy, and not only the ones that the record names as having all commits. If the named
         // copies are destroyed, any other copy may be the furthest (scenario
         // `a-restore-to-latest-waits-for-a-former-primary`).
-        return (nodes - present).Where(node => state.ReportOf(node) is { } report && state.HasCopy(report.Name));
+        return (nodes - presentNodes).Where(node => state.ReportOf(node) is { } report && state.HasCopy(report.Name));
     }
 
     /// <summary>Whether a restore of the given system ran out of WAL before the known end of this history.</summary>

@@ -42,7 +42,7 @@ internal static class PrimaryRules
         // A standby to which clients cannot connect becomes synchronous only if there is no other. If such a standby
         // alone had a write, a failover would have to promote it.
         var eligibleNodes = input.Members - input.NeverSyncNodes;
-        var hasReachable = streams.Any(each => eligibleNodes.Contains(each.Copy.Node) && IsReachable(each.Copy));
+        var hasReachableStandby = streams.Any(each => eligibleNodes.Contains(each.Copy.Node) && AcceptsClients(each.Copy));
         CopyName[] streaming = [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)];
         CopyName[] alreadySynchronous = [.. record.Rule.Awaited.Where(MayBeSynchronous)];
         var rule = ChooseRule(input, streaming, alreadySynchronous);
@@ -54,7 +54,7 @@ internal static class PrimaryRules
         // In asynchronous mode, only the standbys within the allowed lag may replace this primary. Near lists them.
         var minLsnWithinLag = local.Position.Lsn - Math.Min(local.Position.Lsn, input.Settings.MaxLagBytes);
         var withinLag = streams.Where(each => each.Flushed >= minLsnWithinLag).Select(each => each.Copy).Distinct();
-        var next = record with
+        var nextRecord = record with
         {
             Rule = rule,
             Holders = hasCaughtUp ? rule.Awaited : ExtendHolders(record.Holders, rule, IsUsable),
@@ -63,13 +63,13 @@ internal static class PrimaryRules
             // NewSystem suspends archiving until the primary has checked that the archive belongs to this database.
             NewSystem = record.HoldsArchiving && input.Details.OwnsArchive ? 0 : record.NewSystem,
         };
-        if (next != record) return new CopyStep.Commit(next);
+        if (nextRecord != record) return new CopyStep.Commit(nextRecord);
         return new CopyStep.Wait(IsUrgent: !hasCaughtUp && input.Age < StandbyConnectGrace);
 
         bool MayBeSynchronous(CopyName copy) =>
-            IsUsable(copy) && !input.NeverSyncNodes.Contains(copy.Node) && (!hasReachable || IsReachable(copy));
+            IsUsable(copy) && !input.NeverSyncNodes.Contains(copy.Node) && (!hasReachableStandby || AcceptsClients(copy));
 
-        bool IsReachable(CopyName copy) => state.ReportOf(copy.Node) is { Copy.IsUnreachable: false };
+        bool AcceptsClients(CopyName copy) => state.ReportOf(copy.Node) is { Copy.IsUnreachable: false };
 
         // A usable standby is on another allowed node, still has the named copy, and is able to follow this primary.
         bool IsUsable(CopyName copy) => (input.Nodes - input.Self).Contains(copy.Node) && state.HasCopy(copy)

@@ -21,13 +21,13 @@ namespace Ocf.Resources;
 internal static class ProcedureRules
 {
     /// <summary>Returns this copy's next step for the procedure; null if it has nothing to do now.</summary>
-    public static CopyStep? Decide(CopyInput input, DatabaseState published)
+    public static CopyStep? Decide(CopyInput input, DatabaseState publishedState)
     {
-        if (published.Record.Procedure is not { IsOpen: true } procedure) return null;
-        if (procedure.Stage == DatabaseStage.Checking) return DecideCheckStep(input, published.Record, procedure);
+        if (publishedState.Record.Procedure is not { IsOpen: true } procedure) return null;
+        if (procedure.Stage == DatabaseStage.Checking) return DecideCheckStep(input, publishedState.Record, procedure);
 
         // Replace this copy's published report with the latest observation.
-        var state = published.With(new CopyReport(input.Self, published.Record.Election, input.Local));
+        var state = publishedState.With(new CopyReport(input.Self, publishedState.Record.Election, input.Local));
         var isWaitingForStandbys = procedure.Stage is DatabaseStage.Standbys or DatabaseStage.Following;
         if (!isWaitingForStandbys || state.ServingPrimary is null) return null;
 
@@ -36,7 +36,7 @@ internal static class ProcedureRules
             return IsNextToRestart(input, state, procedure) ? new CopyStep.Stop() : null;
         var isStageComplete =
             GetAwaitedNodes(state, input.Nodes, input.Members).IsEmpty && procedure.AppliesTo(input.Local);
-        return isStageComplete ? new CopyStep.Commit(AdvanceAfterStandbys(input, state.Record, procedure)) : null;
+        return isStageComplete ? new CopyStep.Commit(AdvanceAfterStandbysAreReady(input, state.Record, procedure)) : null;
     }
 
     /// <summary>The nodes for which the present stage waits.</summary>
@@ -101,7 +101,7 @@ internal static class ProcedureRules
     /// Returns the record once all standbys are ready. A primary that lowers a limit restarts in place, because a
     /// promoted standby would keep the higher limit.
     /// </summary>
-    private static DatabaseRecord AdvanceAfterStandbys(
+    private static DatabaseRecord AdvanceAfterStandbysAreReady(
         CopyInput input, DatabaseRecord record, DatabaseProcedure procedure)
     {
         if (procedure.Stage == DatabaseStage.Following) return record.WithStage(DatabaseStage.Done);

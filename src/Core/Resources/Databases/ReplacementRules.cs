@@ -65,11 +65,11 @@ internal static class ReplacementRules
         var record = state.Record;
         // Wait until the manager has stopped a primary on another member. A primary that was still serving would
         // mistake the commit below for a new election, and resign, which counts as a failure.
-        var isServing = state.ServingPrimary is { Node: var serving } && serving != input.Self
+        var isOtherPrimaryServing = state.ServingPrimary is { Node: var serving } && serving != input.Self
             && input.Members.Contains(serving);
         return (procedure.Stage, procedure.Goal.Task) switch
         {
-            (DatabaseStage.Stopping, _) when procedure.Node == input.Self && !isServing => BeginRestore(),
+            (DatabaseStage.Stopping, _) when procedure.Node == input.Self && !isOtherPrimaryServing => BeginRestore(),
             // Only the last primary is sure to have every write, and its server has stopped with its instance.
             (DatabaseStage.Ready, DatabaseTask.Upgrade) when record.Primary?.Node == input.Self =>
                 EnterWorkingStage(procedure with { Node = input.Self }),
@@ -78,8 +78,8 @@ internal static class ReplacementRules
             (DatabaseStage.Ready, DatabaseTask.Undo) when record.Former is null =>
                 new CopyStep.Commit(record.WithStage(DatabaseStage.Following)),
             (DatabaseStage.Ready, DatabaseTask.Undo)
-                when !isServing && TryBuildUndoRecord(input, state) is { } previous =>
-                new CopyStep.Commit(previous),
+                when !isOtherPrimaryServing && TryBuildUndoRecord(input, state) is { } undoRecord =>
+                new CopyStep.Commit(undoRecord),
             (DatabaseStage.Ready, DatabaseTask.Undo) => new CopyStep.Wait(),
             _ => null,
         };
@@ -87,19 +87,19 @@ internal static class ReplacementRules
         CopyStep BeginRestore()
         {
             // Record how far the old WAL reaches: the furthest of the published positions and this copy's current one.
-            var current = state.With(new CopyReport(input.Self, record.Election, input.Local));
-            var publishedEnd = KnownWal.FromFurthestCopy(state, atLeast: default, input.Nodes).End;
-            var end = KnownWal.FromFurthestCopy(current, publishedEnd, input.Nodes).End;
+            var stateWithOwnReport = state.With(new CopyReport(input.Self, record.Election, input.Local));
+            var publishedEnd = KnownWal.FromFurthestCopy(state, minPosition: default, input.Nodes).End;
+            var end = KnownWal.FromFurthestCopy(stateWithOwnReport, publishedEnd, input.Nodes).End;
             if (procedure.Goal.Time != DatabaseGoal.Latest)
                 return EnterWorkingStage(procedure with { FormerEnd = end });
 
             // A restore to the latest state must reach every commit. Unless this copy was the primary, it therefore
             // waits for the final positions of the other copies, whose nodes it stores in Unchecked.
             var present = (procedure.Nodes & input.Members).Where(state.IsServerRunning) + input.Self;
-            if (!KnownWal.FindAbsentCopiesPossiblyAhead(current, input.Nodes, present).IsEmpty)
+            if (!KnownWal.FindAbsentCopiesPossiblyAhead(stateWithOwnReport, input.Nodes, present).IsEmpty)
                 return CommitFailure(record, procedure, AbsentCopyMessage);
-            var others = record.Primary == input.Name ? NodeSet.Empty : present - input.Self;
-            return EnterWorkingStage(procedure with { FormerEnd = end, Unchecked = others });
+            var nodesToAwait = record.Primary == input.Name ? NodeSet.Empty : present - input.Self;
+            return EnterWorkingStage(procedure with { FormerEnd = end, Unchecked = nodesToAwait });
         }
 
         // Opens an election that nobody can win, which freezes the standbys and supersedes any candidate.

@@ -24,8 +24,8 @@ internal static class StandbyRules
         if (record.IsForeign(local) && record.Forced != input.Self)
         {
             if (local.Server != ServerState.Down) return new CopyStep.Stop();
-            if (IsSuperseded(record, local) && state.ServingPrimary is { } serving)
-                return NextRepairStep(input, record, serving.Node);
+            if (IsSuperseded(record, local) && state.ServingPrimary is { } servingPrimary)
+                return NextRepairStep(input, record, servingPrimary.Node);
             return new CopyStep.Wait();
         }
 
@@ -54,13 +54,13 @@ internal static class StandbyRules
     /// </summary>
     public static bool MayResume(DatabaseRecord record, CopyInput input)
     {
-        if (input.Local is not { CanResume: true, Server: ServerState.Down, Position: var end }) return false;
+        if (input.Local is not { CanResume: true, Server: ServerState.Down, Position: var localEnd }) return false;
 
         // A primary never resumes twice at the same position. The second time, its data might be a restored snapshot,
         // and it would then write different WAL at positions that it has already used.
-        var isPastLastResumption = end.Lsn > record.ResumedAt;
+        var isPastLastResumption = localEnd.Lsn > record.ResumedAt;
         var hasNoSuccessor =
-            (record.Primary is null || record.Primary == input.Name) && end.Timeline >= record.Timeline;
+            (record.Primary is null || record.Primary == input.Name) && localEnd.Timeline >= record.Timeline;
         return isPastLastResumption && hasNoSuccessor;
     }
 

@@ -23,7 +23,7 @@ internal static class Succession
     private const int ForcedScore = 500; // An operator has forced it.
     private const int DesignatedScore = 200; // See IsDesignatedPrimary.
     private const int CompleteScore = 100; // It has every write by itself.
-    private const int HolderScore = 50; // It is synchronous, or asynchronous and within the allowed lag.
+    private const int SynchronousOrNearScore = 50; // It is synchronous, or asynchronous and within the allowed lag.
     private const int StandbyScore = 10; // Any other standby that can win.
     private const int MissingSlotsScore = 5; // Another standby has more logical replication slots.
     private const int FetchingScore = 3; // It must fetch WAL, and an earlier candidate has declined.
@@ -65,23 +65,23 @@ internal static class Succession
     /// Returns the present nodes whose WAL the given node has or can fetch. A copy that is ahead and accepts no
     /// sessions cannot send its WAL, and is left out. If that WAL is needed, only that copy itself can be promoted.
     /// </summary>
-    public static NodeSet FindNodesWithinReach(DatabaseState state, NodeSet present, NodeId node)
+    public static NodeSet FindNodesWithFetchableWal(DatabaseState state, NodeSet present, NodeId node)
     {
         // A position that is not final may be too low, so it rules out no copy.
         if (state.ReportOf(node) is not { Copy: { IsFinal: true } ownCopy }) return present;
         var sources = GetValidCopies(state, present).Where(each => each.IsSource);
-        var furthestReachable = sources.Append(ownCopy).Max(each => each.Position.Rank);
-        return present.Where(each => !IsOutOfReach(each));
+        var furthestFetchable = sources.Append(ownCopy).Max(each => each.Position.Rank);
+        return present.Where(each => !IsUnfetchable(each));
 
-        bool IsOutOfReach(NodeId other) => state.ReportOf(other) is { Copy: { IsFinal: true } copy }
-            && copy.Position.Rank.CompareTo(furthestReachable) > 0;
+        bool IsUnfetchable(NodeId other) => state.ReportOf(other) is { Copy: { IsFinal: true } copy }
+            && copy.Position.Rank.CompareTo(furthestFetchable) > 0;
     }
 
     /// <summary>
     /// Whether a node may win only because an operator has forced it. False for a forced node that can also win without
     /// a loss, so that it follows the normal rules and loses no write.
     /// </summary>
-    public static bool IsForced(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
+    public static bool WinsOnlyByForce(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
         state.Record.Forced == node && !CanWinWithoutLoss(state, nodes, present, node);
 
     /// <summary>Returns the promotion score of a standby; <c>-INFINITY</c> if it would decline.</summary>
@@ -120,7 +120,7 @@ internal static class Succession
         var hasEveryWrite = record.Primary is null ? !isBehind : record.Primary == name;
         if (hasEveryWrite) return CompleteScore;
         if (GetValidCopies(state, present).Any(HasMoreSlots)) return MissingSlotsScore;
-        return record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? HolderScore : StandbyScore;
+        return record.Rule.Awaited.Contains(name) || record.Near.Contains(name) ? SynchronousOrNearScore : StandbyScore;
 
         bool HasMoreSlots(LocalCopy other) =>
             other.Server != ServerState.Primary && other.Slots.Count > ownCopy.Slots.Count;
@@ -145,7 +145,7 @@ internal static class Succession
     /// choice is not ambiguous, and its own copy is of the cluster's database.
     /// </summary>
     private static bool CanWinWithoutLoss(DatabaseState state, NodeSet nodes, NodeSet present, NodeId node) =>
-        FindMissingNodes(state, nodes, FindNodesWithinReach(state, present, node)).IsEmpty
+        FindMissingNodes(state, nodes, FindNodesWithFetchableWal(state, present, node)).IsEmpty
         && !IsAmbiguous(state, present)
         && !state.Record.IsForeign(state.ReportOf(node)?.Copy ?? LocalCopy.Empty);
 

@@ -21,11 +21,11 @@ internal sealed record TimelineHistory(IReadOnlyList<WalPosition> Ends)
         // Walk both histories from the oldest timeline, until they use different timelines or leave one at different
         // positions.
         var lastCommonLsn = 0UL;
-        foreach (var (own, theirs) in Ends.Zip(other.Ends))
+        foreach (var (ownEnd, otherEnd) in Ends.Zip(other.Ends))
         {
-            if (own.Timeline != theirs.Timeline) break;
-            lastCommonLsn = Math.Min(own.Lsn, theirs.Lsn);
-            if (own.Lsn != theirs.Lsn) break;
+            if (ownEnd.Timeline != otherEnd.Timeline) break;
+            lastCommonLsn = Math.Min(ownEnd.Lsn, otherEnd.Lsn);
+            if (ownEnd.Lsn != otherEnd.Lsn) break;
         }
 
         return lastCommonLsn < End.Lsn ? lastCommonLsn : null;

@@ -18,13 +18,13 @@ internal static class UpstreamRules
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>How long an attached standby may neither stream nor replay before it is detached.</summary>
-    private static readonly TimeSpan FirstSilenceLimit = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan FirstIdleLimit = TimeSpan.FromSeconds(3);
 
     /// <summary>
     /// The longer idle limit after an attachment that did not stream. The WAL receiver may need this long to try the
     /// unreachable addresses of its upstream before it finds one that works.
     /// </summary>
-    private static readonly TimeSpan RetrySilenceLimit = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RetryIdleLimit = TimeSpan.FromSeconds(30);
 
     /// <summary>Returns the next step towards streaming from the upstream, or null if the standby must wait.</summary>
     public static CopyStep? ChooseFollowStep(CopyInput input, DatabaseState state, NodeId upstream)
@@ -37,8 +37,8 @@ internal static class UpstreamRules
         // check needs a final position.
         if (details.IsAttached)
         {
-            var silenceLimit = details.HasFailedToStream ? RetrySilenceLimit : FirstSilenceLimit;
-            return details.IdleDuration > silenceLimit ? new CopyStep.Detach() : null;
+            var idleLimit = details.HasFailedToStream ? RetryIdleLimit : FirstIdleLimit;
+            return details.IdleDuration > idleLimit ? new CopyStep.Detach() : null;
         }
 
         // Wait for a final position. Also wait while the replay process is stalled, because it could not start the

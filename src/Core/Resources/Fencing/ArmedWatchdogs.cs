@@ -91,7 +91,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
     {
         _protocolLevel = view.Level;
         RecordRemoteIncarnations(view.LastSeen);
-        CompareRemoteNodes();
+        MarkReachableRemoteNodesCompared();
         PersistChangedFacts(effects);
         SendNotice(effects);
     }
@@ -99,7 +99,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
     public void OnContacts(ContactsChanged contacts, Effects effects)
     {
         _contacts = contacts;
-        var hasComparedAny = CompareRemoteNodes();
+        var hasComparedAny = MarkReachableRemoteNodesCompared();
         if (!hasComparedAny) return;
         PersistChangedFacts(effects);
         SendNotice(effects);
@@ -112,13 +112,13 @@ internal sealed class ArmedWatchdogs(FencingState state)
     /// </summary>
     public void OnPeerDiffers(PeerDiffers peer, Effects effects)
     {
-        if (!_facts.TryGetValue(peer.Node.Index, out var known) || known.Doubted >= peer.Incarnation) return;
+        if (!_facts.TryGetValue(peer.Node.Index, out var ownFact) || ownFact.Doubted >= peer.Incarnation) return;
 
         // A premature heartbeat raises no doubt, because it cannot report a watchdog yet and establishes no contact.
         // In other heartbeats, Watchdog is a key for the peer's watchdog settings, or zero if the peer reports none.
         // There is no doubt if that key equals the one from this node's cluster file.
         if (peer.IsPremature || (peer.Watchdog != 0 && peer.Watchdog == Cluster.GetWatchdogKey(peer.Node))) return;
-        SetFact(known with { Doubted = peer.Incarnation });
+        SetFact(ownFact with { Doubted = peer.Incarnation });
         PersistChangedFacts(effects);
     }
 
@@ -135,17 +135,17 @@ internal sealed class ArmedWatchdogs(FencingState state)
         _notices[from.Index] = notice;
         foreach (var fact in notice.Facts)
         {
-            var known = GetFact(fact.Node);
+            var ownFact = GetFact(fact.Node);
             // A later incarnation's report replaces an earlier one. Within one incarnation, only "not armed" (the
             // default value) is replaced: the node may fail to open the device and succeed later. The reverse needs no
             // report, because a node never stops an armed watchdog without giving another proof, such as a detach.
-            var supersedes = fact.Incarnation > known.Incarnation
-                || (fact.Incarnation == known.Incarnation && known.Armed == default);
-            if (supersedes) known = known with { Incarnation = fact.Incarnation, Armed = fact.Armed };
-            SetFact(known with { Doubted = Math.Max(known.Doubted, fact.Doubted) });
+            var supersedes = fact.Incarnation > ownFact.Incarnation
+                || (fact.Incarnation == ownFact.Incarnation && ownFact.Armed == default);
+            if (supersedes) ownFact = ownFact with { Incarnation = fact.Incarnation, Armed = fact.Armed };
+            SetFact(ownFact with { Doubted = Math.Max(ownFact.Doubted, fact.Doubted) });
 
             // Another member's comparison counts only if its cluster file has the same watchdog as ours.
-            if (fact.Configured == known.Configured) MarkCompared(fact.Node, fact.Compared);
+            if (fact.Configured == ownFact.Configured) MarkCompared(fact.Node, fact.Compared);
         }
 
         PersistChangedFacts(effects);
@@ -168,13 +168,13 @@ internal sealed class ArmedWatchdogs(FencingState state)
         var lastIncarnation = view.LastLifeOf(node);
 
         // A member's cluster file is always known. A remote node's is known if its last incarnation was compared.
-        var isFileKnown = !Cluster.RemoteNodes.Contains(node)
+        var isNodeFileKnown = !Cluster.RemoteNodes.Contains(node)
             || (view.Level >= FeatureLevel.RemoteWatchdogs && fact.Compared >= lastIncarnation);
 
         // If the members' files differ, the lost node may have had any of those files. Its last incarnation is then in
         // doubt too.
         var doubtedIncarnation =
-            isFileKnown && DoMembersAgree(view, fact) ? Math.Min(lastIncarnation, fact.Doubted) : lastIncarnation;
+            isNodeFileKnown && DoMembersAgreeOnWatchdog(view, fact) ? Math.Min(lastIncarnation, fact.Doubted) : lastIncarnation;
 
         // The last incarnation that is known to be off; zero if there is none.
         var endedIncarnation = state.OffFacts.FirstOrDefault(each => each.Node == node).Life;
@@ -199,7 +199,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
     /// <summary>
     /// Whether every other member has reported, in this view, the same configured watchdog for the fact's node.
     /// </summary>
-    private bool DoMembersAgree(View view, WatchdogFact fact)
+    private bool DoMembersAgreeOnWatchdog(View view, WatchdogFact fact)
     {
         foreach (var member in view.Nodes - view.Remotes - state.Self)
         {
@@ -223,11 +223,11 @@ internal sealed class ArmedWatchdogs(FencingState state)
         var nodes = _facts.Values.Aggregate(Cluster.AllNodes, (all, each) => all + each.Node);
         foreach (var node in nodes)
         {
-            var known = GetFact(node);
-            var terms = WatchdogTerms.FromDevice(Cluster.FindWatchdog(node));
-            if (known.Configured == terms) continue;
-            var doubtedIncarnation = Math.Max(known.Doubted, lastSeen.ElementAtOrDefault(node.Index));
-            SetFact(known with { Configured = terms, Doubted = doubtedIncarnation });
+            var ownFact = GetFact(node);
+            var configuredWatchdog = WatchdogTerms.FromDevice(Cluster.FindWatchdog(node));
+            if (ownFact.Configured == configuredWatchdog) continue;
+            var doubtedIncarnation = Math.Max(ownFact.Doubted, lastSeen.ElementAtOrDefault(node.Index));
+            SetFact(ownFact with { Configured = configuredWatchdog, Doubted = doubtedIncarnation });
             hasChanged = true;
         }
 
@@ -254,7 +254,7 @@ internal sealed class ArmedWatchdogs(FencingState state)
     /// <see cref="PeerDiffers"/> for a differing heartbeat before it reports the contact, so any doubt is stored.
     /// </summary>
     /// <returns>True if this node has heard an incarnation that no member had compared.</returns>
-    private bool CompareRemoteNodes()
+    private bool MarkReachableRemoteNodesCompared()
     {
         if (_contacts is not { } contacts) return false;
         var uncompared =
@@ -265,14 +265,14 @@ internal sealed class ArmedWatchdogs(FencingState state)
 
     private void MarkCompared(NodeId node, ulong incarnation)
     {
-        var known = GetFact(node);
-        if (incarnation <= known.Compared) return;
+        var ownFact = GetFact(node);
+        if (incarnation <= ownFact.Compared) return;
         // Nothing is known of the incarnations before the first comparison. So the first one that is compared is
         // doubted too, and has to report what it has armed.
-        var isFirstComparison = known.Compared == 0;
-        if (isFirstComparison) known = known with { Doubted = Math.Max(known.Doubted, incarnation) };
-        known = DoubtUncomparedPredecessor(incarnation, known);
-        SetFact(known with { Compared = incarnation });
+        var isFirstComparison = ownFact.Compared == 0;
+        if (isFirstComparison) ownFact = ownFact with { Doubted = Math.Max(ownFact.Doubted, incarnation) };
+        ownFact = DoubtUncomparedPredecessor(incarnation, ownFact);
+        SetFact(ownFact with { Compared = incarnation });
     }
 
     /// <summary>

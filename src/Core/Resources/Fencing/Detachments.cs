@@ -101,10 +101,10 @@ internal sealed class Detachments(FencingState state)
             case LeaseChanged { IsHeld: true }:
                 OnLeaseHeld(effects);
                 break;
-            case DetachAnnounced announced when state.View is { } view && IsFromMember(input.From, announced.View):
+            case DetachAnnounced announced when state.View is { } view && IsFromCurrentView(input.From, announced.View):
                 OnAnnounced(input.From, announced, view, effects);
                 break;
-            case DetachStored stored when state.View is { } view && IsFromMember(input.From, stored.View):
+            case DetachStored stored when state.View is { } view && IsFromCurrentView(input.From, stored.View):
                 OnAcknowledged(input.From, view, effects);
                 break;
         }
@@ -133,7 +133,7 @@ internal sealed class Detachments(FencingState state)
     {
         if (facts.Count == 0 || state.View is not { Level: >= FeatureLevel.Detaching }) return;
         foreach (var fact in facts)
-            if (!_records.TryGetValue(fact.Node.Index, out var known) || known.Fact.IsOlderThan(fact))
+            if (!_records.TryGetValue(fact.Node.Index, out var storedRecord) || storedRecord.Fact.IsOlderThan(fact))
                 StoreFact(fact, instances: [], effects);
     }
 
@@ -147,7 +147,7 @@ internal sealed class Detachments(FencingState state)
         if (state.View?.Contains(from) == true) SendAnnouncement(NodeSet.Of(from), effects);
     }
 
-    private bool IsFromMember(NodeId from, ViewId view) => state.View?.Id == view && state.View.Contains(from);
+    private bool IsFromCurrentView(NodeId from, ViewId view) => state.View?.Id == view && state.View.Contains(from);
 
     private void SendAnnouncement(NodeSet to, Effects effects)
     {
@@ -175,8 +175,8 @@ internal sealed class Detachments(FencingState state)
 
         // Every later quorum must include a node that has stored the announcement. Having quorum now is not enough:
         // exactly half of the nodes may have it, and it could later pass to the other half.
-        var isMajority = state.IsQuorate && OverlapsLaterQuorums(view, members);
-        effects.Raise(new DetachRecorded(view.Id, isMajority));
+        var isKnownToLaterQuorums = state.IsQuorate && OverlapsLaterQuorums(view, members);
+        effects.Raise(new DetachRecorded(view.Id, isKnownToLaterQuorums));
     }
 
     /// <summary>
@@ -210,7 +210,7 @@ internal sealed class Detachments(FencingState state)
     private void StoreFact(DetachFact fact, IReadOnlyList<InstanceState> instances, Effects effects)
     {
         var record = new DetachRecord(fact, instances);
-        if (_records.TryGetValue(fact.Node.Index, out var known) && (known == record || fact.IsOlderThan(known.Fact)))
+        if (_records.TryGetValue(fact.Node.Index, out var storedRecord) && (storedRecord == record || fact.IsOlderThan(storedRecord.Fact)))
             return;
         _announcedDirectly -= fact.Node;
         _records[fact.Node.Index] = record;

@@ -93,8 +93,8 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// them may reach a switch that the coordinator cannot. Each round of the levels begins with the next member, so
     /// that eventually every member has tried every level.
     /// </summary>
-    /// <param name="doubters">Members whose last check of a device of this level failed. They are chosen last.</param>
-    public NodeId? ChooseExecutor(View view, NodeId coordinator, int levelCount, NodeSet doubters)
+    /// <param name="membersWithFailedCheck">Members whose last check of a device of this level failed. They are chosen last.</param>
+    public NodeId? ChooseExecutor(View view, NodeId coordinator, int levelCount, NodeSet membersWithFailedCheck)
     {
         Invariant.That(view.Contains(coordinator));
         var candidates = view.Nodes - view.Remotes - Target;
@@ -105,13 +105,13 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
             // The executor changes with each round of the levels. If no candidate has failed a check, the executor
             // also changes with each level.
             var round = TryIndex / levelCount;
-            var offset = candidates.Overlaps(doubters) ? 0 : TryIndex % levelCount;
+            var offset = candidates.Overlaps(membersWithFailedCheck) ? 0 : TryIndex % levelCount;
             position = (round + offset) % candidates.Count;
         }
 
         // Return the candidate at that position. Members with a failed check come last, and the coordinator is first
         // within its group.
-        foreach (var preferenceGroup in (ReadOnlySpan<NodeSet>)[candidates - doubters, candidates & doubters])
+        foreach (var preferenceGroup in (ReadOnlySpan<NodeSet>)[candidates - membersWithFailedCheck, candidates & membersWithFailedCheck])
         {
             if (preferenceGroup.Contains(coordinator))
             {

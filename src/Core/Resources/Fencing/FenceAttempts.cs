@@ -66,7 +66,7 @@ internal sealed class FenceAttempts(
     public string Reason { get; private set; } = "";
 
     /// <summary>The state that was last reported to the other components.</summary>
-    public FencingChanged LastReported { get; private set; } = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
+    public FencingChanged LastReportedState { get; private set; } = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
 
     /// <summary>The extra wait before fencing while this node itself is impaired, and so may be at fault.</summary>
     public ImpairedFencingDelay ImpairedDelay { get; } = new(state);
@@ -91,7 +91,7 @@ internal sealed class FenceAttempts(
         next.AllNodes.MakeRoomIn(ref _joinDeadlines);
     }
 
-    public void OnDeviceDoubted(DeviceDoubted doubted) => _membersWithFailedCheck[doubted.Device] = doubted.By;
+    public void OnDeviceCheckFailuresChanged(DeviceDoubted doubted) => _membersWithFailedCheck[doubted.Device] = doubted.By;
 
     public void OnNodesKeptOut(NodesKeptOut keptOut)
     {
@@ -112,21 +112,21 @@ internal sealed class FenceAttempts(
         foreach (var attempt in _attempts)
             if (attempt is { IsExecuting: true, CutsPower: true } && state.IsQuorateCoordinator)
                 barred += attempt.Target;
-        Invariant.That(LastReported.Pending.Contains(barred)); // The status names each node that is kept out.
+        Invariant.That(LastReportedState.Pending.Contains(barred)); // The status names each node that is kept out.
         if (barred == _lastBarred) return;
         _lastBarred = barred;
         effects.Raise(new NodesBarred(barred));
     }
 
     /// <summary>Replaces the set of nodes that the resource manager wants fenced.</summary>
-    public void OnFencingRequested(Instant now, FenceWanted wanted, Effects effects)
+    public void OnFencingRequested(Instant now, FenceWanted request, Effects effects)
     {
-        Invariant.That(configuration.AllNodes.Contains(wanted.Targets));
-        Invariant.That(wanted.Targets.IsEmpty || state.View is not null);
-        RequestedTargets = wanted.Targets;
-        Reason = wanted.Reason;
-        _firstTryDelay = wanted.Delay;
-        ImpairedDelay.AudibleTargets = wanted.Heard;
+        Invariant.That(configuration.AllNodes.Contains(request.Targets));
+        Invariant.That(request.Targets.IsEmpty || state.View is not null);
+        RequestedTargets = request.Targets;
+        Reason = request.Reason;
+        _firstTryDelay = request.Delay;
+        ImpairedDelay.AudibleTargets = request.Heard;
         Reconcile(now, effects);
     }
 
@@ -249,20 +249,20 @@ internal sealed class FenceAttempts(
         // The standings say which nodes outside the view are off, were fenced, or have detached and ended their daemon.
         var standings = state.Standings;
         Invariant.That(!standings.WithoutDaemon.Overlaps(state.View.Nodes));
-        Invariant.That(standings.View.CompareTo(LastReported.View) >= 0);
+        Invariant.That(standings.View.CompareTo(LastReportedState.View) >= 0);
         var detached = state.Detachments.Detached;
         var fencedMembers = state.FencedMembers;
-        var haveStandingsChanged = LastReported.Standings != standings || LastReported.Detached != detached;
-        var isRestUnchanged =
-            LastReported.Pending == pending && LastReported.Unsteady == loopDetector.Unsteady
-            && LastReported.Members == fencedMembers;
-        if (!haveStandingsChanged && isRestUnchanged) return;
-        LastReported = new FencingChanged(standings.View, standings.Off, pending)
+        var haveStandingsChanged = LastReportedState.Standings != standings || LastReportedState.Detached != detached;
+        var areOtherFieldsUnchanged =
+            LastReportedState.Pending == pending && LastReportedState.Unsteady == loopDetector.Unsteady
+            && LastReportedState.Members == fencedMembers;
+        if (!haveStandingsChanged && areOtherFieldsUnchanged) return;
+        LastReportedState = new FencingChanged(standings.View, standings.Off, pending)
         {
             Fenced = standings.Fenced, Ended = standings.Ended, Unsteady = loopDetector.Unsteady, Detached = detached,
             Members = fencedMembers,
         };
-        effects.Raise(LastReported);
+        effects.Raise(LastReportedState);
 
         // Membership and quorum need only the standings of the configured nodes.
         if (!haveStandingsChanged) return;
@@ -276,13 +276,13 @@ internal sealed class FenceAttempts(
 
     private bool NeedsFencing(NodeId target)
     {
-        var isWanted =
+        var isRequested =
             state.IsQuorateCoordinator && (RequestedTargets.Contains(target) || FindCommand(target) is not null);
         var isRemoved =
             RemovedLostNodes.Contains(target) && state.View?.Coordinator == state.Self && !state.View.Contains(target);
 
         // First wait for the members to report which nodes they know to be off, because the target may be one of them.
-        return (isWanted || isRemoved) && state.IsNoticeWaitOver && !state.HasEnded(target);
+        return (isRequested || isRemoved) && state.IsNoticeWaitOver && !state.HasEnded(target);
     }
 
     private string GetReason(NodeId target)

@@ -37,9 +37,9 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
     /// <returns>The history entry if a manual confirmation was accepted; otherwise null.</returns>
     public FenceEntry? OnFenceNode(FenceNode request, Effects effects)
     {
-        if (FindRefusal(request) is { } why)
+        if (FindRefusal(request) is { } refusal)
         {
-            effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, why));
+            effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, refusal));
             return null;
         }
 
@@ -170,8 +170,8 @@ internal sealed class FenceCommands(FencingState state, ClusterConfiguration con
                 + $"ocf fence confirm {request.Node}";
         // A node runs at the oldest protocol level until its first quorum. It may still accept a confirmation while it
         // is alone in its view, because no other node has to understand the command.
-        var isLocal = request.IsOff && view.Nodes == NodeSet.Of(state.Self);
-        if (view.Level < FeatureLevel.FenceCommands && !isLocal)
+        var isConfirmationWhileAlone = request.IsOff && view.Nodes == NodeSet.Of(state.Self);
+        if (view.Level < FeatureLevel.FenceCommands && !isConfirmationWhileAlone)
             return "a member runs an older release, which lacks this command";
 
         // A command without an incarnation does nothing, so the remaining checks do not apply.

@@ -41,7 +41,7 @@ internal sealed class FenceExecution(
 
     // The wait for a watchdog is counted in timer periods, called steps. One extra step is added, because the first
     // step may have begun before all members were in the view.
-    private const int FullWaitSteps = WatchdogTimes.Steps + 1;
+    private const int WatchdogWaitSteps = WatchdogTimes.Steps + 1;
 
     private const string WatchdogStoppedReason =
         "the node has detached, so its watchdog is stopped; start Ocf there, or "
@@ -120,7 +120,7 @@ internal sealed class FenceExecution(
             // query, so its reply is final and needs no verification.
             case PowerOutcome.Off:
                 if (reply.IsStateless) call.ActiveTry.PendingSwitches.Remove(call.Device);
-                if (call.ActiveTry.Action == PowerAction.Off && call.Device.Reboots && !reply.ForbidsOn)
+                if (call.ActiveTry.Phase == PowerAction.Off && call.Device.Reboots && !reply.ForbidsOn)
                     call.ActiveTry.DevicesToSwitchOn.Add(call.Device);
                 return OnDeviceReportedOff(now, call.ActiveTry, state.View, effects);
             case PowerOutcome.On:
@@ -140,7 +140,7 @@ internal sealed class FenceExecution(
     {
         // The call is gone if the try was already aborted, as when another device of the level was held back too.
         if (!_pendingCalls.Remove(call.Id, out var held)) return null;
-        Invariant.That(held.ActiveTry.Action == PowerAction.Off); // Only off requests have a deadline.
+        Invariant.That(held.ActiveTry.Phase == PowerAction.Off); // Only off requests have a deadline.
         return AbortTry(
             now, held, FenceOutcome.Failed, "the disk of the executing node held the order back for too long");
     }
@@ -176,7 +176,7 @@ internal sealed class FenceExecution(
 
         absences.OnPillWritten(request.Target, request.Life, effects);
         _pendingCalls.Add(reply.Id, call with { IsPillWrite = false });
-        effects.After(TimeSpan.Zero, new ResetDue(reply.Id, FullWaitSteps));
+        effects.After(TimeSpan.Zero, new ResetDue(reply.Id, WatchdogWaitSteps));
         return null;
     }
 
@@ -186,7 +186,7 @@ internal sealed class FenceExecution(
     /// </summary>
     private FenceResult? OnHeuristicPassed(Instant now, ActiveTry activeTry, FencingState state, Effects effects)
     {
-        Invariant.That(activeTry.OutstandingReplies > 0 && activeTry.Action == PowerAction.Off);
+        Invariant.That(activeTry.OutstandingReplies > 0 && activeTry.Phase == PowerAction.Off);
         activeTry.OutstandingReplies--;
         if (activeTry.OutstandingReplies > 0) return null;
         if (!activeTry.IsRequestStillValid(state, now))
@@ -217,7 +217,7 @@ internal sealed class FenceExecution(
         Invariant.That(activeTry.OutstandingReplies > 0);
         activeTry.OutstandingReplies--;
         if (activeTry.OutstandingReplies > 0) return null;
-        var isVerified = activeTry.Action == PowerAction.Status || activeTry.PendingSwitches.Count == 0;
+        var isVerified = activeTry.Phase == PowerAction.Status || activeTry.PendingSwitches.Count == 0;
         if (isVerified)
         {
             // A node that is fenced again soon after its return stays off, which ends a loop of reboots.
@@ -281,7 +281,7 @@ internal sealed class FenceExecution(
 
         if (detachments.Detached.Nodes.Contains(request.Target))
             return CompleteWait(PowerOutcome.Failed, WatchdogStoppedReason);
-        var stepsLeft = view.Id == call.ActiveTry.View ? due.Steps : FullWaitSteps;
+        var stepsLeft = view.Id == call.ActiveTry.View ? due.Steps : WatchdogWaitSteps;
         call.ActiveTry.View = view.Id;
         var times = state.Watchdogs.GetWatchdogTimes(request.Target, call.Device);
         // Wait for all members' notices, because only one of them may know which watchdog the node has armed.
@@ -305,7 +305,7 @@ internal sealed class FenceExecution(
     private void CallDevices(ActiveTry activeTry, PowerAction action, Effects effects)
     {
         Invariant.That(activeTry is { OutstandingReplies: 0, Level: not null } && action != PowerAction.On);
-        activeTry.Action = action;
+        activeTry.Phase = action;
         var devices = activeTry.PendingHeuristics.Count > 0 ? activeTry.PendingHeuristics : activeTry.PendingSwitches;
         activeTry.OutstandingReplies = devices.Count;
         // A late status query does no harm, but a late off request may hit a node that is back and healthy.
@@ -318,7 +318,7 @@ internal sealed class FenceExecution(
             var isPillWrite = device.IsPoisonPill && action == PowerAction.Off;
             _pendingCalls.Add(id, new Call(activeTry, device, isPillWrite, IsPrecheck: isPrecheck));
             // A watchdog waits in full while fencing. Verifying it takes no further wait.
-            var steps = action == PowerAction.Off ? FullWaitSteps : 0;
+            var steps = action == PowerAction.Off ? WatchdogWaitSteps : 0;
             var call = activeTry.CreatePowerCall(id, device, isPrecheck ? PowerAction.Status : action);
             // The action Condemn writes a poison pill.
             if (isPillWrite) call = call with { Action = PowerAction.Condemn, Life = activeTry.Request.Life };
@@ -380,7 +380,7 @@ internal sealed class FenceExecution(
         public bool SkipsPathsAlreadyCut => VerifiesDevicesSeparately && Request.Attempt > 1;
 
         /// <summary>The current phase: <c>Off</c> while fencing, and <c>Status</c> while verifying.</summary>
-        public PowerAction Action { get; set; }
+        public PowerAction Phase { get; set; }
 
         /// <summary>The view of the request, or a later view in which the wait for a watchdog is counted.</summary>
         public ViewId View { get; set; } = request.View;
@@ -404,14 +404,14 @@ internal sealed class FenceExecution(
         /// Whether the try continues in a new view: the coordinator is still waiting for it, and the same incarnation
         /// is still lost.
         /// </summary>
-        public bool ContinuesIn(View view, Instant now) =>
+        public bool CanContinueIn(View view, Instant now) =>
             view.Level >= FeatureLevel.AbsenceReports && view.Coordinator == coordinator
             && now - startedAt < Level?.AttemptTimeout
             && !view.Contains(Request.Target) && view.LastLifeOf(Request.Target) == Request.Life;
 
         /// <summary>Whether this node still has quorum, and the request is still valid in the current view.</summary>
         public bool IsRequestStillValid(FencingState state, Instant now) =>
-            state is { IsQuorate: true, View: { } view } && (view.Id == View || ContinuesIn(view, now));
+            state is { IsQuorate: true, View: { } view } && (view.Id == View || CanContinueIn(view, now));
 
         public PowerCall CreatePowerCall(long id, FencingDevice device, PowerAction action) =>
             new(id, device, Request.Target, action, device.Timeout) { SharesLevel = Level?.IsSharedBy(device) == true };

@@ -25,17 +25,17 @@ internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected
     {
         var unaware = NodeSet.Empty;
         // Empty, or the one fenced member that joined last.
-        var youngest = NodeSet.Empty;
+        var lastJoined = NodeSet.Empty;
         for (var i = 0; i < facts.Count; i++)
         {
             var (node, incarnation, reason) = facts[i];
             if (reason != OffReason.Fenced || !view.Contains(node) || !MayRunAfterFencing(node, cluster)) continue;
             if (incarnation >= view.LastLifeOf(node)) unaware += node;
             // A later position in the view means that the member joined later.
-            if (youngest.IsEmpty || view.PlaceOf(node) > view.PlaceOf(youngest.Lowest)) youngest = NodeSet.Of(node);
+            if (lastJoined.IsEmpty || view.PlaceOf(node) > view.PlaceOf(lastJoined.Lowest)) lastJoined = NodeSet.Of(node);
         }
 
-        return new FencedMembers(unaware, view.Level < FeatureLevel.StorageRestarts ? youngest : NodeSet.Empty);
+        return new FencedMembers(unaware, view.Level < FeatureLevel.StorageRestarts ? lastJoined : NodeSet.Empty);
     }
 
     /// <summary>Whether some device fences the node without cutting its power.</summary>

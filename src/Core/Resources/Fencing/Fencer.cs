@@ -104,14 +104,14 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         _admission = new NodeAdmission(_state, _execution);
     }
 
-    public NodeSet KnownOff => _attempts.LastReported.KnownOff;
+    public NodeSet KnownOff => _attempts.LastReportedState.KnownOff;
 
-    internal DetachedNodes Detached => _attempts.LastReported.Detached;
+    internal DetachedNodes Detached => _attempts.LastReportedState.Detached;
 
     /// <summary>The nodes of the view that may get resources.</summary>
     internal NodeSet Admitted => _admission.Admitted;
 
-    public NodeSet Pending => _attempts.LastReported.Pending;
+    public NodeSet Pending => _attempts.LastReportedState.Pending;
 
     public IReadOnlyList<FenceEntry> Backlog => _backlog.Entries;
 
@@ -162,7 +162,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
                 OnPowerReply(input.Now, reply, effects);
                 break;
             case DeviceDoubted doubted:
-                _attempts.OnDeviceDoubted(doubted);
+                _attempts.OnDeviceCheckFailuresChanged(doubted);
                 break;
             case ImpairmentChanged changed:
                 _attempts.ImpairedDelay.OnImpairmentChanged(input.Now, changed.Impairment);
@@ -278,7 +278,7 @@ public sealed class Fencer : IFencing, IDescribed, IFindingSource
         FinishStep(input.Now, effects);
         Invariant.That(!KnownOff.Contains(_self));
         // The resource manager recovers nothing until it has the fencing state for its own view.
-        Invariant.That(_state.View is null || _attempts.LastReported.View == _state.View.Id);
+        Invariant.That(_state.View is null || _attempts.LastReportedState.View == _state.View.Id);
     }
 
     /// <summary>Lets the helpers act on whatever the event has changed.</summary>

@@ -40,13 +40,13 @@ internal sealed class ImpairedFencingDelay(FencingState state)
     public static TimeSpan GetDuration(ClusterConfiguration cluster)
     {
         // First cancel out the longest head start that the configuration could give this node.
-        var headStart =
+        var ownHeadStart =
             LivenessKinds.AllowsActingWithoutMajority(cluster) ? GetLongestHeadStart(cluster) : TimeSpan.Zero;
 
         // Then give the peer a head start that is as long, and at least long enough to decide a race.
-        var lead = TimeSpan.FromTicks(Math.Max(headStart.Ticks, PairHeadStart.GetMinimum(cluster).Ticks));
+        var peerHeadStart = TimeSpan.FromTicks(Math.Max(ownHeadStart.Ticks, PairHeadStart.GetMinimumHeadStart(cluster).Ticks));
         var timeToRegainContact = cluster.Timing.Patience;
-        return headStart + lead + timeToRegainContact;
+        return ownHeadStart + peerHeadStart + timeToRegainContact;
     }
 
     /// <summary>Reports the pending fencings that are being deferred.</summary>
@@ -124,7 +124,7 @@ internal sealed class ImpairedFencingDelay(FencingState state)
     }
 
     private static TimeSpan GetLongestHeadStart(ClusterConfiguration cluster) =>
-        cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(cluster)
+        cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefaultHeadStart(cluster)
         + cluster.Fencing.Select(device => device.LongestDelay + device.AgentDelay).DefaultIfEmpty().Max();
 
     private static string Describe(Impairment impairment) => impairment switch

@@ -52,8 +52,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     private bool _isStoredByQuorum;
 
     // Whether the timer for AdmissionOverdue was set, and whether it has fired.
-    private bool _hasTimer;
-    private bool _isOverdue;
+    private bool _isTimeoutStarted;
+    private bool _hasTimedOut;
 
     /// <summary>The nodes of the view, except those that have reported in it that they are not admitted.</summary>
     public NodeSet Admitted
@@ -117,7 +117,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
                 _acknowledgedBy += from;
                 break;
             case AdmissionOverdue:
-                _isOverdue = true;
+                _hasTimedOut = true;
                 break;
         }
     }
@@ -129,7 +129,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         // status that the node is not admitted. Otherwise it would stop a resource elsewhere to move it here.
         if (state.View is not { } view)
         {
-            ReportVerdict(effects);
+            RaiseVerdictIfChanged(effects);
             return;
         }
         var areReportsSupported = view.Level >= FeatureLevel.Admission;
@@ -142,28 +142,28 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
 
         AcknowledgeReports(view, effects);
         if (!_isStoredByQuorum && _selfFencing is { IsReady: true } && state.IsQuorate)
-            _isStoredByQuorum = !areReportsSupported || IsStoredByQuorum(view);
+            _isStoredByQuorum = !areReportsSupported || HasQuorumAcknowledged(view);
         StartTimeoutOnce(effects);
-        ReportVerdict(effects);
+        RaiseVerdictIfChanged(effects);
         if (areReportsSupported) SendReportIfChanged(view, effects);
     }
 
     /// <summary>Starts the admission timeout when a node with a watchdog first has quorum.</summary>
     private void StartTimeoutOnce(Effects effects)
     {
-        if (_selfFencing is null || !state.IsQuorate || _hasTimer) return;
-        _hasTimer = true;
+        if (_selfFencing is null || !state.IsQuorate || _isTimeoutStarted) return;
+        _isTimeoutStarted = true;
         effects.After(state.Configuration.Timing.Patience, new AdmissionOverdue());
     }
 
     private void SendReportIfChanged(View view, Effects effects)
     {
         var stage = _lastVerdict.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
-        var isArmed = _selfFencing is { IsReady: true } && !_isStoredByQuorum;
+        var needsAcknowledgements = _selfFencing is { IsReady: true } && !_isStoredByQuorum;
         var cutting = execution.TargetsBeingCut & view.Nodes;
-        var isUnchanged = stage == _ownReport.Stage && isArmed == _ownReport.IsArmed && cutting == _ownReport.Cutting;
+        var isUnchanged = stage == _ownReport.Stage && needsAcknowledgements == _ownReport.IsArmed && cutting == _ownReport.Cutting;
         if (isUnchanged) return;
-        _ownReport = new AdmissionReport(view.Id, stage, isArmed, cutting);
+        _ownReport = new AdmissionReport(view.Id, stage, needsAcknowledgements, cutting);
         effects.Send(view.Nodes - state.Self, _ownReport);
     }
 
@@ -194,7 +194,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
     }
 
     /// <summary>Whether all members, or enough of them for a quorum, have stored this node's report.</summary>
-    private bool IsStoredByQuorum(View view)
+    private bool HasQuorumAcknowledged(View view)
     {
         var members = view.Nodes - view.Remotes;
         var cluster = state.Configuration;
@@ -205,7 +205,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
             ?? new MajorityRule(cluster.Nodes).IsQuorate(storingMembers);
     }
 
-    private void ReportVerdict(Effects effects)
+    private void RaiseVerdictIfChanged(Effects effects)
     {
         var verdict = EvaluateAdmission();
         if (verdict == _lastVerdict) return;
@@ -222,7 +222,7 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         // This node is not admitted yet. If the obstacle is empty, planning expects admission soon and waits for it.
         // After the timeout, name an obstacle so that planning goes on without this node.
         var isPlanningWaiting = _selfFencing.Obstacle == "";
-        var obstacle = isPlanningWaiting && _isOverdue ? "it cannot be fenced yet" : _selfFencing.Obstacle;
+        var obstacle = isPlanningWaiting && _hasTimedOut ? "it cannot be fenced yet" : _selfFencing.Obstacle;
         return new(IsAdmitted: false, obstacle);
     }
 }

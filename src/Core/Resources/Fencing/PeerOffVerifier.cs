@@ -52,7 +52,7 @@ internal sealed class PeerOffVerifier(FencingState state)
         // Without wait-for-all the peer can start alone, so it may have taken over even while only the daemon
         // restarted here. The record then proves nothing, and the peer must be fenced again.
         _isRefuted = PairRules.MayStartAlone(Cluster.Quorum, started.Level) && Cluster.Properties.FencingEnabled;
-        if (!_isRefuted && WasStoredInThisBoot(stored, started, effects)) return false;
+        if (!_isRefuted && KeepIfStoredInThisBoot(stored, started, effects)) return false;
         DoubtedFact = stored.Fact;
         effects.After(TimeSpan.Zero, new PeerCheckDue());
         return true;
@@ -131,7 +131,7 @@ internal sealed class PeerOffVerifier(FencingState state)
     /// Without notes, this is the first incarnation of the boot. The record is then deleted, because the next
     /// incarnation would find notes and trust it.
     /// </remarks>
-    private static bool WasStoredInThisBoot(OffRecord stored, Started started, Effects effects)
+    private static bool KeepIfStoredInThisBoot(OffRecord stored, Started started, Effects effects)
     {
         if (stored.Boot == started.Boot || (stored.Boot == "" && started.BootNotes.Count > 0)) return true;
         if (stored.Boot == "") effects.Delete(new RecordRange(stored.Tag, stored.Key, stored.Key));

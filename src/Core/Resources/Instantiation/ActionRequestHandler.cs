@@ -7,8 +7,8 @@ namespace Ocf.Resources;
 /// Validates the coordinator's action requests, and executes each at most once if this node may (paper 4.4.1).
 /// </summary>
 internal sealed class ActionRequestHandler(
-    LocalResources resources, AgentCalls calls, CloneNotifier notifications, AutonomousStopPolicy autonomousStopPolicy,
-    AutonomousStopRunner autonomousStops)
+    LocalResources resources, AgentCalls calls, CloneNotifier cloneNotifier, AutonomousStopPolicy autonomousStopPolicy,
+    AutonomousStopRunner autonomousStopRunner)
 {
     private readonly LiveMigrationHandler _migrations = new(resources, calls);
 
@@ -40,7 +40,7 @@ internal sealed class ActionRequestHandler(
         if (resource.TryDefer(from, action)) return;
         if (action.Action == AgentAction.Notify)
         {
-            notifications.Handle(resource, action, effects);
+            cloneNotifier.Handle(resource, action, effects);
             return;
         }
 
@@ -63,11 +63,11 @@ internal sealed class ActionRequestHandler(
         Invariant.That(resources.View is { } view && resource.GetLastActionId(view.Id) == action.ActionId);
         switch (action.Action)
         {
-            case var _ when !autonomousStops.AllowsAction(resource, action.Action):
+            case var _ when !autonomousStopRunner.AllowsAction(resource, action.Action):
                 resources.ReportStatus(resource, effects, refused: true);
                 break;
             case AgentAction.Start when resources.MayStart(resource):
-                Invariant.That(!autonomousStopPolicy.StopsEverything);
+                Invariant.That(!autonomousStopPolicy.IsStoppingEverything);
                 calls.BeginStart(resource, action, effects);
                 break;
             case AgentAction.Stop when LocalResources.MayStop(resource):

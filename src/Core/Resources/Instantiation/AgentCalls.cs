@@ -92,13 +92,13 @@ internal sealed class AgentCalls(LocalResources resources)
     public void BeginStart(LocalResource resource, RunAction request, Effects effects)
     {
         var action = request.Action;
-        var update = request.News;
+        var peerUpdate = request.News;
         resource.AutonomousNotifications = null;
         resource.SetActionParameters(request);
         resources.EnterState(resource, ResourceState.Starting, effects);
         var timeout =
             action == AgentAction.Start ? resource.Definition.StartTimeout : resource.Definition.MigrateTimeout;
-        CallAgent(resource, action, TimeSpan.Zero, timeout, effects, update);
+        CallAgent(resource, action, TimeSpan.Zero, timeout, effects, peerUpdate);
         Invariant.That(resource.State == ResourceState.Starting);
     }
 
@@ -127,10 +127,10 @@ internal sealed class AgentCalls(LocalResources resources)
     /// <param name="isUrgent">See <see cref="AutonomousNotificationBuilder.IsUrgent"/>.</param>
     public void DemoteOrStop(LocalResource resource, Effects effects, bool isUrgent = false)
     {
-        if (resource.MayBeDemoted) BeginWithNotices(ResourceState.Demoting, AgentAction.Demote);
-        else if (LocalResources.MayStop(resource)) BeginWithNotices(ResourceState.Stopping, AgentAction.Stop);
+        if (resource.MayBeDemoted) BeginWithNotifications(ResourceState.Demoting, AgentAction.Demote);
+        else if (LocalResources.MayStop(resource)) BeginWithNotifications(ResourceState.Stopping, AgentAction.Stop);
 
-        void BeginWithNotices(ResourceState transitionalState, AgentAction action)
+        void BeginWithNotifications(ResourceState transitionalState, AgentAction action)
         {
             if (resource.Definition.CloneOptions is { Notifies: true })
                 resource.AutonomousNotifications ??=
@@ -169,8 +169,8 @@ internal sealed class AgentCalls(LocalResources resources)
                 break;
             case AgentAction.Promote or AgentAction.Demote:
                 OnRoleChangeEnded(resource, reply, effects);
-                if (resource is { AutonomousNotifications: { } notices, State: ResourceState.Started })
-                    CallNotify(resource, notices, isBefore: false, effects);
+                if (resource is { AutonomousNotifications: { } notifications, State: ResourceState.Started })
+                    CallNotify(resource, notifications, isBefore: false, effects);
                 break;
             case AgentAction.Monitor or AgentAction.Notify or AgentAction.Reload when resource.State.IsChanging():
                 // A stop, promotion, demotion or migration has been waiting for this call to end.
@@ -201,7 +201,7 @@ internal sealed class AgentCalls(LocalResources resources)
     private bool MayStillPromote(LocalResource resource) =>
         resources.MayPromote(resource)
         && resource.ActionView == resources.View?.Id
-        && resources.Tickets.AllowAction(resource, AgentAction.Promote)
+        && resources.Tickets.IsActionAllowed(resource, AgentAction.Promote)
         && resource is not { CallAction: AgentAction.Reload, MustRestart: true };
 
     /// <summary>
@@ -401,10 +401,10 @@ internal sealed class AgentCalls(LocalResources resources)
     {
         Invariant.That(resource.State.IsChanging());
         var definition = resource.Definition;
-        var notices = resource.AutonomousNotifications;
-        if (notices is { IsAnnounced: false })
+        var notifications = resource.AutonomousNotifications;
+        if (notifications is { IsAnnounced: false })
         {
-            CallNotify(resource, notices, isBefore: true, effects);
+            CallNotify(resource, notifications, isBefore: true, effects);
             return;
         }
 
@@ -415,33 +415,33 @@ internal sealed class AgentCalls(LocalResources resources)
             ResourceState.Departing => (AgentAction.MigrateTo, definition.MigrateTimeout),
             _ => (AgentAction.Stop, definition.StopTimeout),
         };
-        timeout = notices?.ConsumeRemainingTimeout(timeout, resources.Tickets.Now) ?? timeout;
-        CallAgent(resource, action, TimeSpan.Zero, timeout, effects, notices?.PeerUpdate ?? resource.PeerUpdate);
+        timeout = notifications?.ConsumeRemainingTimeout(timeout, resources.Tickets.Now) ?? timeout;
+        CallAgent(resource, action, TimeSpan.Zero, timeout, effects, notifications?.PeerUpdate ?? resource.PeerUpdate);
     }
 
     private void CallNotify(
-        LocalResource resource, AutonomousNotificationBuilder notices, bool isBefore, Effects effects)
+        LocalResource resource, AutonomousNotificationBuilder notifications, bool isBefore, Effects effects)
     {
-        var timeout = notices.BeginNotification(resource.Definition, resources.Tickets.Now, isBefore);
-        CallAgent(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, notices.PeerUpdate);
+        var timeout = notifications.BeginNotification(resource.Definition, resources.Tickets.Now, isBefore);
+        CallAgent(resource, AgentAction.Notify, TimeSpan.Zero, timeout, effects, notifications.PeerUpdate);
     }
 
     /// <summary>
     /// Calls the resource's agent. The host delays each call until earlier writes are on disk. A call that may activate
     /// the resource expires if that takes longer than the token timeout (see <see cref="OnCallHeldTooLong"/>).
-    /// <paramref name="update"/> is what the agent is told about the other instances of its clone, and
+    /// <paramref name="peerUpdate"/> is what the agent is told about the other instances of its clone, and
     /// <paramref name="depth"/> is the check level of a monitor.
     /// </summary>
     public void CallAgent(
         LocalResource resource, AgentAction action, TimeSpan interval, TimeSpan timeout, Effects effects,
-        PeerNews? update = null, int depth = 0)
+        PeerNews? peerUpdate = null, int depth = 0)
     {
         Invariant.That(resource.CallId == 0);
         // The index is part of the id, so that a reply finds its resource without a table.
         _callCounter++;
         _lastCallId = _callCounter * CallIdStride + resource.Definition.Index % CallIdStride;
         var call = resource.BeginCall(_lastCallId, action, interval, timeout);
-        if (depth != 0 || update is not null) call = call with { Depth = depth, News = update };
+        if (depth != 0 || peerUpdate is not null) call = call with { Depth = depth, News = peerUpdate };
         if (action == AgentAction.Reload) PendingReloadCount++;
         var expiresAfter = action.MayActivate() ? resources.Configuration.Timing.Token : TimeSpan.Zero; // Zero: never.
         effects.Ask(call, expiresAfter);

@@ -46,7 +46,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     }
 
     /// <summary>Whether the node is leaving with no coordinator to move its resources, and so stops them all.</summary>
-    public bool StopsEverything { get; private set; }
+    public bool IsStoppingEverything { get; private set; }
 
     /// <summary>The cluster was recovered without this node, and considers it off.</summary>
     public bool HasStoodDown { get; set; }
@@ -66,14 +66,14 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     /// is about to restart with another configuration also gets that time, because the others may apply the
     /// configuration first and keep the node out until it restarts.
     /// </summary>
-    private bool StopsAutonomously => StopsEverything || (LacksQuorum && !MayGetQuorumSoon);
+    private bool StopsAutonomously => IsStoppingEverything || (LacksQuorum && !MayGetQuorumSoon);
 
-    private bool LacksQuorum => resources.View is not null && !resources.IsQuorate;
+    private bool LacksQuorum => resources.View is not null && !resources.MayManageResources;
 
     private bool MayGetQuorumSoon => _mayRejoin || _isRestartAnnounced || _awaitsWitness;
 
     /// <summary>Whether this node stops the groups that have no <c>quorum-scope</c>.</summary>
-    private bool StopsUnscopedGroups => StopsEverything
+    private bool StopsUnscopedGroups => IsStoppingEverything
         || (StopsAutonomously && resources.Configuration.Properties.NoQuorumPolicy is not NoQuorumPolicy.Freeze);
 
     private bool IsStorageFenced => resources.Storage == StorageAccess.Cut;
@@ -89,31 +89,31 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     {
         Invariant.That(resources.View is not null);
         _awaitsWitness = decided.IsPending;
-        if (resources.IsQuorate) _mayRejoin = false;
+        if (resources.MayManageResources) _mayRejoin = false;
         if (StopsAutonomously) RetryFailedStops();
     }
 
     /// <summary>
     /// Ends the wait to rejoin after startup. A node that was told to leave during that wait now stops its resources.
     /// </summary>
-    public void OnAloneTooLong()
+    public void OnRejoinTimedOut()
     {
         if (!_mayRejoin) return;
-        Invariant.That(!StopsEverything);
+        Invariant.That(!IsStoppingEverything);
         _mayRejoin = false;
         if (resources.IsLeaving) StopEverything();
     }
 
     public void OnRestartAnnounced(Effects effects)
     {
-        if (StopsEverything) return;
+        if (IsStoppingEverything) return;
         _isRestartAnnounced = true;
         effects.After(RejoinTimeout, new NotStartedAgain());
         Invariant.That(!StopsAutonomously);
     }
 
     /// <summary>Handles the timeout of an announced restart that has not happened.</summary>
-    public void OnNotStartedAgain() => _isRestartAnnounced = false;
+    public void OnRestartTimedOut() => _isRestartAnnounced = false;
 
     /// <summary>Returns the stop or demotion that the resource needs, or null if it may stay as it is.</summary>
     public AgentAction? GetRequiredAction(LocalResource resource)
@@ -121,7 +121,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
         if (resource.IsOrphan) return StopsOrphans ? AgentAction.Stop : null;
         var group = resources.GetGroup(resource.Definition.Index);
         if (!MustStop(group)) return null;
-        var mayRunUnpromoted = !StopsEverything && !IsStorageFenced && group is { IsPromotable: true, IsScoped: false }
+        var mayRunUnpromoted = !IsStoppingEverything && !IsStorageFenced && group is { IsPromotable: true, IsScoped: false }
             && resources.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Demote;
         return mayRunUnpromoted ? AgentAction.Demote : AgentAction.Stop;
     }
@@ -179,7 +179,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
 
     public void OnNodeLeaving(NodeLeaving leaving)
     {
-        Invariant.That(leaving.StopNow || !StopsEverything);
+        Invariant.That(leaving.StopNow || !IsStoppingEverything);
         resources.IsLeaving = true;
         // While this node may still rejoin, the others may already have agreed on a view that includes this node.
         // They would fence this node if it left now, so in that case OnAloneTooLong begins the stops later.
@@ -190,7 +190,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     {
         Invariant.That(resources.IsLeaving);
         Invariant.That(!_mayRejoin); // Until then the others may count on it, and would fence it.
-        StopsEverything = true;
+        IsStoppingEverything = true;
         _hasReportedStopped = false;
         RetryFailedStops();
     }
@@ -206,7 +206,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     }
 
     /// <summary>Whether the quorum of this node's zone allows the group to keep running.</summary>
-    private bool HasZoneQuorum(ResourceGroup group) => !StopsEverything && !HasStoodDown && resources.View is { } view
+    private bool HasZoneQuorum(ResourceGroup group) => !IsStoppingEverything && !HasStoodDown && resources.View is { } view
         && ZoneQuorum.GetOrCreate(resources.Configuration)
             .AllowsGroupOn(group, resources.Self, view.Nodes, hasClusterQuorum: false);
 
@@ -220,7 +220,7 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
 
     private void ReportEverythingStopped(Effects effects)
     {
-        if (!StopsEverything || _hasReportedStopped || !resources.AreAllStopped(_ => true)) return;
+        if (!IsStoppingEverything || _hasReportedStopped || !resources.AreAllStopped(_ => true)) return;
         Invariant.That(resources.StoppingCount == 0);
         _hasReportedStopped = true;
         effects.Raise(new EverythingStopped());

@@ -19,14 +19,14 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
     public const int MaxConcurrentStops = 32;
 
     // The numbers of the resources that are being stopped or demoted for an expired ticket.
-    private readonly SortedSet<int> _urgent = [];
+    private readonly SortedSet<int> _urgentResourceNumbers = [];
 
     /// <summary>
     /// Whether the tickets permit the action. Only an action that may activate the resource can be refused.
     /// </summary>
     public bool AllowsAction(LocalResource resource, AgentAction action) =>
         !action.MayActivate()
-            || (!_urgent.Contains(resource.Number) && resources.Tickets.AllowAction(resource, action));
+            || (!_urgentResourceNumbers.Contains(resource.Number) && resources.Tickets.IsActionAllowed(resource, action));
 
     /// <summary>Retries a failed stop after its pause, unless the resource's state has changed meanwhile.</summary>
     public void OnStopAgainDue(StopAgainDue due, Effects effects)
@@ -42,66 +42,66 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
     /// <summary>Begins the stops and demotions that are due and no longer wait for another.</summary>
     public void Advance(Effects effects)
     {
-        _urgent.Clear();
+        _urgentResourceNumbers.Clear();
         var tickets = resources.Tickets;
-        if (tickets.AreConfigured) tickets.AfterStep(resources.IsLeaving, effects);
-        var expired = tickets.AreConfigured ? tickets.FindExpired(resources.IsLeaving).ToArray() : [];
-        if (expired.Length > 0 || policy.MayRequireStops) Advance(expired, effects);
+        if (tickets.HasArbitratedTickets) tickets.AfterStep(resources.IsLeaving, effects);
+        var withExpiredTicket = tickets.HasArbitratedTickets ? tickets.FindExpired(resources.IsLeaving).ToArray() : [];
+        if (withExpiredTicket.Length > 0 || policy.MayRequireStops) Advance(withExpiredTicket, effects);
         policy.ReportProgress(effects);
     }
 
     /// <summary>
-    /// Plans the stops, and begins those that wait for no other. <paramref name="expired"/> lists the resources whose
+    /// Plans the stops, and begins those that wait for no other. <paramref name="withExpiredTicket"/> lists the resources whose
     /// ticket has expired; <c>IsPromotedOnly</c> means that a demotion is enough.
     /// </summary>
-    private void Advance((LocalResource Resource, bool IsPromotedOnly)[] expired, Effects effects)
+    private void Advance((LocalResource Resource, bool IsPromotedOnly)[] withExpiredTicket, Effects effects)
     {
         // The plan identifies resources by their index in this array: the configured ones first, and then the orphans.
         // resources.All has the orphans first, so move them to the end.
-        LocalResource[] all = [.. resources.All.Skip(resources.Orphans.Count), .. resources.Orphans];
-        var plan = BuildPlan(all, expired);
-        var ready = plan.GetReadySteps();
-        foreach (var (index, _) in ready)
+        LocalResource[] planResources = [.. resources.All.Skip(resources.Orphans.Count), .. resources.Orphans];
+        var plan = BuildPlan(planResources, withExpiredTicket);
+        var readySteps = plan.GetReadySteps();
+        foreach (var (index, _) in readySteps)
         {
             var isWithinLimit = plan.IsUrgent(index) || resources.StoppingCount < MaxConcurrentStops;
-            var mayTry = all[index].State != ResourceState.StopFailed || all[index].MayRetryStop;
-            if (isWithinLimit && mayTry) calls.DemoteOrStop(all[index], effects, plan.IsUrgent(index));
+            var mayTry = planResources[index].State != ResourceState.StopFailed || planResources[index].MayRetryStop;
+            if (isWithinLimit && mayTry) calls.DemoteOrStop(planResources[index], effects, plan.IsUrgent(index));
         }
 
-        if (expired.Length > 0) ExpediteUrgentSteps(all, plan, effects);
+        if (withExpiredTicket.Length > 0) ExpediteUrgentSteps(planResources, plan, effects);
 
         // The demotion of a failed database primary is skipped, and so is already over. No agent reply will trigger the
         // next round, so plan again now.
         var wasDemotionSkipped =
-            ready.Exists(step => step.IsDemotion && !GetStopSubject(all[step.Resource]).MayBePromoted);
-        if (wasDemotionSkipped) Advance(expired, effects);
+            readySteps.Exists(step => step.IsDemotion && !GetStopSubject(planResources[step.Resource]).MayBePromoted);
+        if (wasDemotionSkipped) Advance(withExpiredTicket, effects);
     }
 
-    private StopPlan BuildPlan(LocalResource[] all, (LocalResource Resource, bool IsPromotedOnly)[] expired)
+    private StopPlan BuildPlan(LocalResource[] planResources, (LocalResource Resource, bool IsPromotedOnly)[] withExpiredTicket)
     {
         var order = StopOrder.ForConfiguration(resources.Configuration);
         var orphanEdgesByLaterStep = GetOrphanEdges().ToLookup(edge => edge.Then.Index);
         var plan = new StopPlan(
-            all.Length,
-            index => GetStopSubject(all[index]),
+            planResources.Length,
+            index => GetStopSubject(planResources[index]),
             step => order.GetIncomingEdges(step).Concat(orphanEdgesByLaterStep[step.Index]));
-        foreach (var (resource, isPromotedOnly) in expired)
-            plan.Add(new StopStep(Array.IndexOf(all, resource), IsDemotion: isPromotedOnly), isUrgent: true);
-        for (var i = 0; i < all.Length; i++)
-            if (all[i].State != ResourceState.Stopped && policy.GetRequiredAction(all[i]) is { } action)
+        foreach (var (resource, isPromotedOnly) in withExpiredTicket)
+            plan.Add(new StopStep(Array.IndexOf(planResources, resource), IsDemotion: isPromotedOnly), isUrgent: true);
+        for (var i = 0; i < planResources.Length; i++)
+            if (planResources[i].State != ResourceState.Stopped && policy.GetRequiredAction(planResources[i]) is { } action)
                 plan.Add(new StopStep(i, IsDemotion: action == AgentAction.Demote));
         return plan;
     }
 
     /// <summary>Remembers the urgent resources, and expedites the agent calls that they wait for.</summary>
-    private void ExpediteUrgentSteps(LocalResource[] all, StopPlan plan, Effects effects)
+    private void ExpediteUrgentSteps(LocalResource[] planResources, StopPlan plan, Effects effects)
     {
-        for (var i = 0; i < all.Length; i++)
+        for (var i = 0; i < planResources.Length; i++)
         {
-            if (plan.IsUrgent(i)) _urgent.Add(all[i].Number);
+            if (plan.IsUrgent(i)) _urgentResourceNumbers.Add(planResources[i].Number);
             // Only a few probes run at a time, so the probe of any resource may hold up an urgent stop.
-            if (all[i].CallId != 0 && (plan.IsUrgent(i) || all[i].State == ResourceState.Unknown))
-                effects.Ask(new ExpediteCall(all[i].CallId));
+            if (planResources[i].CallId != 0 && (plan.IsUrgent(i) || planResources[i].State == ResourceState.Unknown))
+                effects.Ask(new ExpediteCall(planResources[i].CallId));
         }
     }
 

@@ -218,21 +218,21 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
     }
 
     /// <summary>The nodes on which an operator is free to start and stop the resource by hand.</summary>
-    private NodeSet GetUnmanagedNodes(LocalResource resource, CareChanged care)
+    private NodeSet GetUnmanagedNodes(LocalResource resource, CareChanged managementState)
     {
         // IsUnderMaintenance is also set if only this node is under maintenance. It stands for the whole cluster if
         // this node is not listed individually, or if the cluster file says so.
-        var isClusterMaintenance = care.IsUnderMaintenance
-            && (!care.Maintenance.Contains(resources.Self) || resources.Configuration.Properties.MaintenanceMode);
+        var isClusterMaintenance = managementState.IsUnderMaintenance
+            && (!managementState.Maintenance.Contains(resources.Self) || resources.Configuration.Properties.MaintenanceMode);
         if (isClusterMaintenance) return resources.Configuration.AllNodes;
-        var isUnmanaged = !resource.IsOrphan && !care.IsManaged[resources.GetGroup(resource.Definition.Index).Index];
-        return isUnmanaged ? resources.Configuration.AllNodes : care.Maintenance;
+        var isUnmanaged = !resource.IsOrphan && !managementState.IsManaged[resources.GetGroup(resource.Definition.Index).Index];
+        return isUnmanaged ? resources.Configuration.AllNodes : managementState.Maintenance;
     }
 
     private void ReloadIfNeeded(LocalResource resource, Effects effects)
     {
         if (resource.CallId != 0) return;
-        var mayApply = resources.IsQuorate && resources.IsManaged(resource)
+        var mayApply = resources.MayManageResources && resources.IsManaged(resource)
             && calls.PendingReloadCount < resources.Configuration.Properties.NodeActionLimit;
         if (resource.TryBeginReload(mayApply, out var isDropped))
         {

@@ -26,7 +26,7 @@ internal sealed class DefinitionStore
 
     // The records in the store, by resource id, and the next free record key.
     private readonly SortedDictionary<string, DefinitionRecord> _stored = new(StringComparer.Ordinal);
-    private ulong _nextSlot;
+    private ulong _nextRecordKey;
 
     // The machine's current boot, and the boot that the store's boot record names.
     private string _boot = "";
@@ -51,7 +51,7 @@ internal sealed class DefinitionStore
         foreach (var record in started.Records.OfType<DefinitionRecord>())
         {
             _stored[record.Resource] = record;
-            _nextSlot = Math.Max(_nextSlot, record.Slot + 1);
+            _nextRecordKey = Math.Max(_nextRecordKey, record.Slot + 1);
         }
         _boot = started.Boot;
         _storedBoot = started.Records.OfType<DefinitionBootRecord>().SingleOrDefault()?.Boot;
@@ -91,8 +91,8 @@ internal sealed class DefinitionStore
     {
         Invariant.That(record.Agent != DeletionMarker);
         var stored = _stored.GetValueOrDefault(record.Resource);
-        var slot = stored?.Slot ?? _nextSlot;
-        if (stored is null) _nextSlot++;
+        var slot = stored?.Slot ?? _nextRecordKey;
+        if (stored is null) _nextRecordKey++;
         record = record with { Slot = slot };
         if (record == stored) return;
         _stored[record.Resource] = record;

@@ -85,13 +85,13 @@ internal sealed partial record Dependencies(
         Dependencies ComputeDependencies(Resource resource)
         {
             var dependents = FindReachable(resource, directDependents);
-            var chain = FindTransitiveUsers(resource);
+            var userSteps = FindTransitiveUsers(resource);
             return new Dependencies(
                 FindReachable(resource, directPrerequisites), dependents, BuildUserMask(isPromoted: false),
                 BuildUserMask(isPromoted: true));
 
             // Sets the bit of each user's position in dependents. A user that the truncated list lacks gets no bit.
-            ulong BuildUserMask(bool isPromoted) => chain.Where(user => user.IsDemotion == isPromoted)
+            ulong BuildUserMask(bool isPromoted) => userSteps.Where(user => user.IsDemotion == isPromoted)
                 .Select(user => Array.IndexOf(dependents, configuration.Resources[user.Resource].Id))
                 .Where(position => position >= 0)
                 .Aggregate(0UL, (bits, position) => bits | (1UL << position));
@@ -102,18 +102,18 @@ internal sealed partial record Dependencies(
         // that lead to them. The limit is twice MaxListLength, because a user may have both a stop and a demotion.
         List<StopStep> FindTransitiveUsers(Resource resource)
         {
-            var chain = new List<StopStep> { new(resource.Index) };
-            for (var i = 0; i < chain.Count; i++)
+            var userSteps = new List<StopStep> { new(resource.Index) };
+            for (var i = 0; i < userSteps.Count; i++)
             {
-                foreach (var edge in userEdges[chain[i].Resource].TakeWhile(_ => chain.Count <= 2 * MaxListLength))
+                foreach (var edge in userEdges[userSteps[i].Resource].TakeWhile(_ => userSteps.Count <= 2 * MaxListLength))
                 {
                     // A demotion affects only the users of the promoted role. A stop affects all users.
-                    var isAffected = edge.Then.IsDemotion || !chain[i].IsDemotion;
-                    if (isAffected && !chain.Contains(edge.First)) chain.Add(edge.First);
+                    var isAffected = edge.Then.IsDemotion || !userSteps[i].IsDemotion;
+                    if (isAffected && !userSteps.Contains(edge.First)) userSteps.Add(edge.First);
                 }
             }
 
-            return chain;
+            return userSteps;
         }
 
         // A breadth-first search that returns at most MaxListLength ids, nearest first.

@@ -49,7 +49,7 @@ internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, Au
         }
 
         // Wait while an agent is changing or probing an active resource, or while a resource here needs a ticket.
-        if (active.Any(IsBusy) || resources.Tickets.AreInUse) return;
+        if (active.Any(IsBusy) || resources.Tickets.IsAnyTicketInUse) return;
         ReportIfChanged(ListInstanceStates(), effects);
     }
 

@@ -122,7 +122,7 @@ public sealed class Executor : IInstantiation, IDescribed
 
     public void Describe(StateText state)
     {
-        state.Add("stops everything", _autonomousStopPolicy.StopsEverything);
+        state.Add("stops everything", _autonomousStopPolicy.IsStoppingEverything);
         foreach (var resource in _resources.All)
         {
             var kind = resource switch
@@ -186,8 +186,8 @@ public sealed class Executor : IInstantiation, IDescribed
             case StorageChanged changed:
                 OnStorageChanged(changed, effects);
                 break;
-            case CareChanged care:
-                ApplyManagementStateAndResumeReporting(care, effects);
+            case CareChanged managementState:
+                ApplyManagementStateAndResumeReporting(managementState, effects);
                 break;
             case FailuresRecalled recalled:
                 _resources.RestoreFailures(recalled, effects);
@@ -235,10 +235,10 @@ public sealed class Executor : IInstantiation, IDescribed
                 _resources.OnFailureExpired(expired, effects);
                 break;
             case AloneTooLong:
-                _autonomousStopPolicy.OnAloneTooLong();
+                _autonomousStopPolicy.OnRejoinTimedOut();
                 break;
             case NotStartedAgain:
-                _autonomousStopPolicy.OnNotStartedAgain();
+                _autonomousStopPolicy.OnRestartTimedOut();
                 break;
             case LeftoversDue:
                 _autonomousStopPolicy.OnLeftoversDue(effects);
@@ -259,9 +259,9 @@ public sealed class Executor : IInstantiation, IDescribed
     }
 
     /// <summary>Applies the management state, and resumes the reports that a reconfiguration has suspended.</summary>
-    private void ApplyManagementStateAndResumeReporting(CareChanged care, Effects effects)
+    private void ApplyManagementStateAndResumeReporting(CareChanged managementState, Effects effects)
     {
-        ApplyManagementState(care, effects);
+        ApplyManagementState(managementState, effects);
         _resources.ResumeReporting(effects);
     }
 
@@ -359,13 +359,13 @@ public sealed class Executor : IInstantiation, IDescribed
     }
 
     /// <summary>Applies a change of which resources are unmanaged or under maintenance.</summary>
-    private void ApplyManagementState(CareChanged care, Effects effects)
+    private void ApplyManagementState(CareChanged managementState, Effects effects)
     {
-        var previousCare = _resources.ManagementState;
-        _resources.ApplyManagementState(care, effects);
-        _reconciler.ProbeManagedAgain(previousCare, care, effects);
-        var isUnchanged = previousCare.IsUnderMaintenance == care.IsUnderMaintenance
-            && previousCare.IsManaged.SequenceEqual(care.IsManaged);
+        var previousState = _resources.ManagementState;
+        _resources.ApplyManagementState(managementState, effects);
+        _reconciler.ProbeManagedAgain(previousState, managementState, effects);
+        var isUnchanged = previousState.IsUnderMaintenance == managementState.IsUnderMaintenance
+            && previousState.IsManaged.SequenceEqual(managementState.IsManaged);
         if (isUnchanged) return;
 
         // The status of an outdated resource, or of an orphan with a successor, depends on whether it is managed.

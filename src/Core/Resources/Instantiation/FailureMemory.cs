@@ -150,10 +150,10 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         boot = "";
         const int fieldCount = 6; // See FormatAttribute. The last field, the reason, may contain spaces.
         var fields = value?.Split(' ', fieldCount);
-        if (fields is not [var origin, var countText, var banText, var demandsText, var failed, var reason])
+        if (fields is not [var firstWord, var countText, var banText, var demandsText, var failedActionText, var reason])
             return null;
         // The first word is BOOT@DIGEST@TIME. The digest and the time may be missing.
-        var parts = origin.Split('@');
+        var parts = firstWord.Split('@');
         boot = parts[0];
         if (parts is [_, var digest, ..] && digest != resource.ComputeDigest()) return null;
         // A missing or malformed time leaves failedAt at zero.
@@ -162,6 +162,6 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         if (!Enum.TryParse<ResourceBan>(banText, out var ban)) return null;
         if (!Enum.TryParse<OnFail>(demandsText, out var demands)) return null;
         return new FailuresRecalled(
-            resource.Id, count, ban, demands, reason, FailedAction.Parse(failed)) { At = failedAt };
+            resource.Id, count, ban, demands, reason, FailedAction.Parse(failedActionText)) { At = failedAt };
     }
 }

@@ -67,7 +67,7 @@ internal sealed class LocalResource(
     private RunAction? _deliveredNotification;
 
     // The reason why the instance was degraded in the last report; null if it was not.
-    private string? _reportedConcern;
+    private string? _reportedDegradedReason;
 
     /// <summary>
     /// The configured definition. For an orphan it is the last configured one, and its index is meaningless.
@@ -224,12 +224,12 @@ internal sealed class LocalResource(
 
     public bool IsDegraded => Health?.DegradedReason is not null;
 
-    public bool HasUnreportedConcern => Health?.DegradedReason != _reportedConcern;
+    public bool HasUnreportedHealthChange => Health?.DegradedReason != _reportedDegradedReason;
 
     /// <summary>The reason to report: the current health problem, or else the reason of the last failure.</summary>
     public string StatusReason =>
-        Health?.DegradedReason is { } concern
-            ? ResourceStatus.TruncateReason(ResourceStatus.Degraded + concern)
+        Health?.DegradedReason is { } degradedReason
+            ? ResourceStatus.TruncateReason(ResourceStatus.Degraded + degradedReason)
             : FailureReason;
 
     /// <summary>Only a restart can apply the configured definition.</summary>
@@ -506,7 +506,7 @@ internal sealed class LocalResource(
         return new AgentCall(id, _reloadingTo ?? InstanceDefinition, action, interval, timeout)
         {
             Token = FencingToken,
-            Role = isScheduledMonitor ? Monitors[Monitors.Current].Role : MonitorRole.Started,
+            Role = isScheduledMonitor ? Monitors[Monitors.CurrentMonitor].Role : MonitorRole.Started,
             Former = _reloadingTo is null ? null : AppliedDefinition,
             Peer = action is AgentAction.MigrateTo or AgentAction.MigrateFrom ? MigrationPeer : null,
         };
@@ -607,10 +607,10 @@ internal sealed class LocalResource(
             && PendingNotification.News is { IsBefore: true, Action: AgentAction.Stop or AgentAction.Demote };
         // A notification is delivered once, and only to a running instance, or to a failed one before its stop.
         var isDeliverable = _deliveredNotification != PendingNotification && (State.IsRunning() || precedesStop);
-        var update = isDeliverable ? PendingNotification.News : null;
-        if (update is null) PendingNotification = null;
+        var peerUpdate = isDeliverable ? PendingNotification.News : null;
+        if (peerUpdate is null) PendingNotification = null;
         _deliveredNotification = PendingNotification;
-        return update;
+        return peerUpdate;
     }
 
     public void RequestRestart()
@@ -634,14 +634,14 @@ internal sealed class LocalResource(
     public void RequestReload() => _isReloadRequested = Health is not null || MayBeFoundRunning;
 
     /// <summary>Returns true if a reload is to begin now, at an operator's request or for changed parameters.</summary>
-    /// <param name="mayApply">Whether changed parameters may be applied now without an operator's request.</param>
-    /// <param name="isDropped">Set if an operator has requested a reload that is not carried out now.</param>
-    public bool TryBeginReload(bool mayApply, out bool isDropped)
+    /// <param name="mayApplyChangedParameters">Whether changed parameters may be applied now without an operator's request.</param>
+    /// <param name="isRequestDropped">Set if an operator has requested a reload that is not carried out now.</param>
+    public bool TryBeginReload(bool mayApplyChangedParameters, out bool isRequestDropped)
     {
         Invariant.That(CallId == 0);
-        var hasReason = _isReloadRequested || (IsOutdated && mayApply);
+        var hasReason = _isReloadRequested || (IsOutdated && mayApplyChangedParameters);
         var shouldReload = State.IsRunning() && !IsOrphan && !MustRestart && hasReason;
-        isDropped = _isReloadRequested && !shouldReload;
+        isRequestDropped = _isReloadRequested && !shouldReload;
         // Keep the request only while a probe or a migration may still produce a running instance.
         _isReloadRequested &= MayBeFoundRunning;
         if (shouldReload && IsOutdated)
@@ -729,7 +729,7 @@ internal sealed class LocalResource(
     /// </summary>
     public void OnStatusReported(Effects effects)
     {
-        _reportedConcern = Health?.DegradedReason;
+        _reportedDegradedReason = Health?.DegradedReason;
         if (_storedFailureVersion == _failureVersion || IsOrphan) return;
         _storedFailureVersion = _failureVersion;
         var lastingRecovery =

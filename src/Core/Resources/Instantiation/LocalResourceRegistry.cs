@@ -151,9 +151,9 @@ internal abstract class LocalResourceRegistry
         // a successor (Successor is not empty) and whose own id is configured again. For example, A was renamed to B,
         // and is now renamed back: the record of A would hide that B has become A
         // (scenario a-rename-undone-by-a-restart-stops-nothing-under-its-user).
-        var previous = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
+        var renameCandidates = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
         var renamed =
-            RenameDetector.FindRenames([.. previous.Select(each => each.ToResource())], Configuration.Resources);
+            RenameDetector.FindRenames([.. renameCandidates.Select(each => each.ToResource())], Configuration.Resources);
         var created = FindNewResources(records.Select(each => each.Resource).Concat(renamed.Values));
         foreach (var record in records)
         {
@@ -197,12 +197,12 @@ internal abstract class LocalResourceRegistry
                 (Find(id) ?? FindOrphan(id))?.RestoreExpected();
     }
 
-    public void ApplyManagementState(CareChanged care, Effects effects)
+    public void ApplyManagementState(CareChanged managementState, Effects effects)
     {
-        Invariant.That(care.IsManaged.Count == Configuration.Groups.Count);
+        Invariant.That(managementState.IsManaged.Count == Configuration.Groups.Count);
         var previous = ManagementState;
-        ManagementState = care;
-        if (!care.IsManaged.SequenceEqual(previous.IsManaged)) StoreAllDefinitions(effects);
+        ManagementState = managementState;
+        if (!managementState.IsManaged.SequenceEqual(previous.IsManaged)) StoreAllDefinitions(effects);
     }
 
     /// <summary>
@@ -341,9 +341,9 @@ internal abstract class LocalResourceRegistry
     {
         foreach (var definition in deleted.Take(MaxRememberedDeletions - _recentlyDeleted.Count))
             _recentlyDeleted[definition.Id] = definition;
-        var configuredAgain =
+        var recreatedIds =
             _recentlyDeleted.Keys.Where(id => renamed.ContainsKey(id) || Find(id) is not null).ToArray();
-        foreach (var id in configuredAgain) _recentlyDeleted.Remove(id);
+        foreach (var id in recreatedIds) _recentlyDeleted.Remove(id);
         if (_orphans.Count == 0) _recentlyDeleted.Clear();
     }
 
@@ -417,7 +417,7 @@ internal abstract class LocalResourceRegistry
         var created = Create(next, isProbingDisabled);
         created.SuspectMigration();
         created.IsNewSinceOrphans = _orphans.Count > 0;
-        if (_leftRunning.Remove(next.Id, out var released)) created.Restore(released);
+        if (_leftRunning.Remove(next.Id, out var leftRunningRecord)) created.Restore(leftRunningRecord);
         return created;
     }
 

@@ -51,7 +51,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     public View? View { get; private set; }
 
     /// <summary>Whether this node may manage resources: its view has quorum, or quorum is ignored.</summary>
-    public bool IsQuorate =>
+    public bool MayManageResources =>
         View is not null && Authority.MayManage(_hasQuorum, Configuration);
 
     /// <summary>
@@ -61,7 +61,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private bool HasLease { get; set; } = true;
 
     /// <summary>Whether this node may activate a resource, here or (by migration) elsewhere.</summary>
-    private bool MayActivate => IsQuorate && HasLease;
+    private bool MayActivate => MayManageResources && HasLease;
 
     /// <summary>
     /// This node's access to its storage. Resources that need the storage do not start here without it.
@@ -470,17 +470,17 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(View is not null && View.Contains(to));
         if (_isReportingSuspended) return;
         _reportedTo += to;
-        var first = 0;
+        var firstIndex = 0;
         var orphanCount = ReportOrphans(to, View, effects);
         do
         {
             // Reuse the last array if nothing changed: the coordinator often asks for what was just sent, and most
             // views change nothing here.
-            var count = Math.Min(Count - first, NodeReport.MaxStatuses);
+            var count = Math.Min(Count - firstIndex, NodeReport.MaxStatuses);
             var statuses = _lastStatuses.Length == count ? _lastStatuses : new NamedStatus[count];
             for (var i = 0; i < count; i++)
             {
-                var status = new NamedStatus(this[first + i].Definition.Id, BuildStatus(this[first + i], View.Id));
+                var status = new NamedStatus(this[firstIndex + i].Definition.Id, BuildStatus(this[firstIndex + i], View.Id));
                 if (status == statuses[i]) continue;
                 // Copy before the first change, because an earlier message may still hold the last array.
                 if (statuses == _lastStatuses) statuses = [.. _lastStatuses];
@@ -488,10 +488,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
             }
 
             _lastStatuses = statuses;
-            effects.Send(to, new NodeReport(View.Id, first, statuses, _settingsHash, orphanCount));
-            first += statuses.Length;
+            effects.Send(to, new NodeReport(View.Id, firstIndex, statuses, _settingsHash, orphanCount));
+            firstIndex += statuses.Length;
         }
-        while (first < Count);
-        Invariant.That(first == Count); // The coordinator waits for the last part.
+        while (firstIndex < Count);
+        Invariant.That(firstIndex == Count); // The coordinator waits for the last part.
     }
 }

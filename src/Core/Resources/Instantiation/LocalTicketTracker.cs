@@ -35,10 +35,10 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     public Instant Now { get; set; }
 
     /// <summary>Whether a lease of any arbitrated ticket has been reported, in whatever state.</summary>
-    public bool AreConfigured => _leases.Count > 0;
+    public bool HasArbitratedTickets => _leases.Count > 0;
 
     /// <summary>Whether a resource may be active on this node in a role that needs a ticket.</summary>
-    public bool AreInUse => _bindings.Any(each => FindActiveResource(each) is not null);
+    public bool IsAnyTicketInUse => _bindings.Any(each => FindActiveResource(each) is not null);
 
     public void ApplyLeases(TicketLeasesChanged changed) => _leases = changed.Leases;
 
@@ -53,7 +53,7 @@ internal sealed class LocalTicketTracker(LocalResourceRegistry resources)
     ];
 
     /// <summary>Whether this node holds a valid lease for every ticket that the action on the resource needs.</summary>
-    public bool AllowAction(LocalResource resource, AgentAction action)
+    public bool IsActionAllowed(LocalResource resource, AgentAction action)
     {
         foreach (var binding in _bindings)
         {

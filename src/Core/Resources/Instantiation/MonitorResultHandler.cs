@@ -25,20 +25,20 @@ internal static class MonitorResultHandler
 
         var isDegraded = reply.ExitCode is AgentVerdict.Degraded or AgentVerdict.DegradedPromoted;
         // What is wrong, as text; null if the resource is fully healthy.
-        var concern = isRunning && !isDegraded ? null : AgentVerdict.Describe(AgentAction.Monitor, reply);
+        var problem = isRunning && !isDegraded ? null : AgentVerdict.Describe(AgentAction.Monitor, reply);
         // If the agent could not be launched, nothing is known, and that is no reason to stop a running resource.
         var hasFailed = !isRunning && reply.Outcome != AgentOutcome.CouldNotRun;
         health.IsUnmonitored = reply.Outcome == AgentOutcome.CouldNotRun;
         // A resource may tolerate some bad results. This is true once the recent results include too many of them.
-        var exceedsTolerance = health.RecordMonitorResult(resource.Monitors.Current, hasFailed, concern);
+        var exceedsTolerance = health.RecordMonitorResult(resource.Monitors.CurrentMonitor, hasFailed, problem);
         var ban = AgentVerdict.BanFor(reply);
         // Two results count as a failure at once, because repeating the monitor would not change them: an exit code
         // that bans the resource, such as "not installed", and "not running" once the start-grace period is over.
         var isConclusive = ban != ResourceBan.None
             || (AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && !health.IsInGrace);
-        if (concern is not null && (exceedsTolerance || isConclusive))
+        if (problem is not null && (exceedsTolerance || isConclusive))
             ApplyMonitorFailure(
-                resources, resource, concern, FailedAction.FromReply(AgentAction.Monitor, reply), ban, effects);
+                resources, resource, problem, FailedAction.FromReply(AgentAction.Monitor, reply), ban, effects);
         if (resource.Generation == generationBefore) resource.Monitors.ScheduleNextRun(effects);
     }
 

@@ -93,7 +93,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         var text = hasSucceeded
             ? $"{resource.CallAction.Word()} succeeded"
             : AgentVerdict.Describe(resource.CallAction, reply);
-        var depth = isMonitor && resource.State.IsRunning() ? resource.Monitors[resource.Monitors.Current].Depth : 0;
+        var depth = isMonitor && resource.State.IsRunning() ? resource.Monitors[resource.Monitors.CurrentMonitor].Depth : 0;
         if (depth > 0) text += $" (depth {depth.ToString(CultureInfo.InvariantCulture)})";
         Traces.Add(resource.Number, new TraceEntry(ToUnixMilliseconds(now), !isHealthy, text, reply.Output), effects);
     }
@@ -106,7 +106,7 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         Invariant.That(resource.Health is not null || !resource.State.IsRunning());
         if (resource.IsOrphan) return;
         // Report if the resource has become degraded or healthy, or is degraded for another reason.
-        if (resource.HasUnreportedConcern) resources.ReportStatus(resource, effects);
+        if (resource.HasUnreportedHealthChange) resources.ReportStatus(resource, effects);
         if (!resources.IsMonitored(resource.Definition.Index)) return;
         // Apply the failure that QueueFailure has stored, now that the agent is free.
         if (resource is { CallId: 0, Health: { PendingFailure: { } failure } health })
@@ -207,8 +207,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         if (isAboutEarlierInstance || resource.Health is not { } health) return HealthOutcome.NotRunning;
         if (report.Instance is { } reportedInstance && reportedInstance != health.InstanceNumber)
             return HealthOutcome.NotRunning;
-        var line = string.Concat(report.Reason.Select(static each => char.IsControl(each) ? ' ' : each));
-        var reason = ResourceStatus.TruncateReason(line == "" ? "reported by its program" : $"reported: {line}");
+        var singleLineReason = string.Concat(report.Reason.Select(static each => char.IsControl(each) ? ' ' : each));
+        var reason = ResourceStatus.TruncateReason(singleLineReason == "" ? "reported by its program" : $"reported: {singleLineReason}");
         health.RecordHeartbeat(report.Health == ResourceHealth.Ok ? null : reason);
         var mustLeaveNode = report.Health == ResourceHealth.FailedHere;
         var reportsFailure = report.Health > ResourceHealth.Degraded; // Failed or FailedHere.

@@ -18,7 +18,7 @@ internal sealed class StopPlan(
     // Both arrays are indexed by StopStep.Index, and have two entries for each resource: its stop and its demotion.
     // They hold how urgently the step is required, and the cached result of GetWaitReason (null until computed).
     private readonly Urgency[] _urgencies = new Urgency[2 * resourceCount];
-    private readonly WaitReason?[] _waits = new WaitReason?[2 * resourceCount];
+    private readonly WaitReason?[] _waitReasons = new WaitReason?[2 * resourceCount];
 
     /// <summary>How urgently a step is required, in ascending order. None means that it is not in the plan.</summary>
     private enum Urgency : byte
@@ -51,19 +51,19 @@ internal sealed class StopPlan(
     /// </param>
     public void Add(StopStep step, bool isUrgent = false)
     {
-        var current = getSubject(step.Resource);
+        var subject = getSubject(step.Resource);
         var urgency = isUrgent ? Urgency.Urgent : Urgency.Normal;
         var isAlreadyPlanned = _urgencies[step.Index] >= urgency;
-        var mayBeStopped = current.IsManaged || isUrgent;
+        var mayBeStopped = subject.IsManaged || isUrgent;
         if (isAlreadyPlanned || !mayBeStopped) return;
         _urgencies[step.Index] = urgency;
         // Add the resource's other step too: a stop requires a demotion first, and only a stop proves that a failed
         // instance has given up its role.
-        var hasFailed = current.State is ResourceState.Failed or ResourceState.StopFailed;
+        var hasFailed = subject.State is ResourceState.Failed or ResourceState.StopFailed;
         if (!step.IsDemotion || hasFailed) Add(step with { IsDemotion = !step.IsDemotion }, isUrgent);
         // Add the predecessors only if the step has work to do, and the resource's state is known.
         var hasWork = IsOutstanding(step) || hasFailed;
-        if (!hasWork || current.State == ResourceState.Unknown) return;
+        if (!hasWork || subject.State == ResourceState.Unknown) return;
         foreach (var edge in getIncomingEdges(step))
             if (edge.IsMandatory)
                 Add(edge.First, isUrgent);
@@ -92,8 +92,8 @@ internal sealed class StopPlan(
     /// migration has nothing to stop, and one that cannot be promoted has nothing to demote.
     /// </summary>
     private bool IsOutstanding(StopStep step) => _urgencies[step.Index] != Urgency.None
-        && getSubject(step.Resource) is { State: not (ResourceState.Stopped or ResourceState.Expected) } current
-        && (current.MayBePromoted || !step.IsDemotion);
+        && getSubject(step.Resource) is { State: not (ResourceState.Stopped or ResourceState.Expected) } subject
+        && (subject.MayBePromoted || !step.IsDemotion);
 
     /// <summary>
     /// Returns what the step has to wait for, following the order also through resources that do not run here. The
@@ -102,7 +102,7 @@ internal sealed class StopPlan(
     /// </summary>
     private WaitReason GetWaitReason(StopStep step, SortedSet<int>? path = null)
     {
-        if (_waits[step.Index] is { } cached) return cached;
+        if (_waitReasons[step.Index] is { } cached) return cached;
         path ??= [];
         path.Add(step.Index);
         var wait = WaitReason.None;
@@ -111,22 +111,22 @@ internal sealed class StopPlan(
         var edges = step.IsDemotion
             ? getIncomingEdges(step)
             : getIncomingEdges(step).Append(new StopEdge(ownDemotion, step, IsMandatory: true));
-        foreach (var (first, _, isMandatory) in edges.Where(edge => !path.Contains(edge.First.Index)))
+        foreach (var (predecessor, _, isMandatory) in edges.Where(edge => !path.Contains(edge.First.Index)))
         {
             // If the predecessor has to wait, or has nothing to do, this step waits for whatever the predecessor waits
             // for. If the predecessor is outstanding and may begin, this step waits for the predecessor itself.
-            var edgeWait = GetWaitReason(first, path);
-            var mayFirstBegin =
-                edgeWait == WaitReason.None || (edgeWait == WaitReason.ForFailed && IsUrgent(first.Resource));
-            if (IsOutstanding(first) && mayFirstBegin)
-                edgeWait = getSubject(first.Resource).IsStuck ? WaitReason.ForFailed : WaitReason.ForProgress;
+            var edgeWait = GetWaitReason(predecessor, path);
+            var mayPredecessorBegin =
+                edgeWait == WaitReason.None || (edgeWait == WaitReason.ForFailed && IsUrgent(predecessor.Resource));
+            if (IsOutstanding(predecessor) && mayPredecessorBegin)
+                edgeWait = getSubject(predecessor.Resource).IsStuck ? WaitReason.ForFailed : WaitReason.ForProgress;
             // An optional edge does not wait for a stuck step.
             var doesEdgeCount = isMandatory || edgeWait == WaitReason.ForProgress;
             if (edgeWait > wait && doesEdgeCount) wait = edgeWait;
         }
 
         path.Remove(step.Index);
-        _waits[step.Index] = wait;
+        _waitReasons[step.Index] = wait;
         return wait;
     }
 }

@@ -122,7 +122,7 @@ internal sealed class ManagerComponent : IComponent
                 if (_coordinator.DepartureGrants.Locked.Step(input)) _coordinator.InvalidatePlan();
                 break;
             case ElectorateEstablished or WitnessReached:
-                if (_view.TryUpdateQuorum(input.Event)) _coordinator.InvalidatePlan();
+                if (_view.UpdateQuorumForecast(input.Event)) _coordinator.InvalidatePlan();
                 break;
             case TicketLeasesChanged leases:
                 if (_coordinator.ApplyLeases(leases)) _coordinator.InvalidatePlan();
@@ -320,7 +320,7 @@ internal sealed class ManagerComponent : IComponent
 
     private void OnFencingChanged(Instant now, FencingChanged changed, Effects effects)
     {
-        _view.Standings.OnReport(changed.Standings);
+        _view.AbsentNodes.OnReport(changed.Standings);
         _coordinator.OnFencingChanged(now, changed, effects);
         _commands.OnFencingChanged(changed, effects);
     }
@@ -358,7 +358,7 @@ internal sealed class ManagerComponent : IComponent
         if (isNewView)
         {
             _decisions.OnViewBegun(effects);
-            _clockComparison.OnView(effects);
+            _clockComparison.RestartRounds(effects);
             _coordinator.OnViewBegun(decided.View, effects);
             _overview.Clear();
         }

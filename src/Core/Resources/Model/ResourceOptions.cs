@@ -67,49 +67,49 @@ internal static class ResourceOptions
     /// <summary>The monitor interval and the timeouts of the agent's actions.</summary>
     public static OptionTable<Resource> Operations { get; } = new OptionTable<Resource>(section: "", Defaults)
         .Add(
-            "monitor", Duration, it => it.Monitor, (it, value) => it with { Monitor = value },
+            "monitor", Duration, owner => owner.Monitor, (owner, value) => owner with { Monitor = value },
             "The interval of the monitor action; 0s turns it off.", OptionTraits.AlwaysListed)
         .Add(
-            "start-timeout", new DurationType("start", "promote"), it => it.StartTimeout,
-            (it, value) => it with { StartTimeout = value },
+            "start-timeout", new DurationType("start", "promote"), owner => owner.StartTimeout,
+            (owner, value) => owner with { StartTimeout = value },
             "The timeout of the start action.", OptionTraits.AlwaysListed)
         .Add(
-            "stop-timeout", new DurationType("stop", "demote"), it => it.StopTimeout,
-            (it, value) => it with { StopTimeout = value },
+            "stop-timeout", new DurationType("stop", "demote"), owner => owner.StopTimeout,
+            (owner, value) => owner with { StopTimeout = value },
             "The timeout of the stop action. After a failed stop the node is fenced.", OptionTraits.AlwaysListed)
         .Add(
-            "monitor-timeout", new DurationType("monitor"), it => it.MonitorTimeout,
-            (it, value) => it with { MonitorTimeout = value },
+            "monitor-timeout", new DurationType("monitor"), owner => owner.MonitorTimeout,
+            (owner, value) => owner with { MonitorTimeout = value },
             "The timeout of the monitor action.", OptionTraits.AlwaysListed)
         .Add(
-            "migrate-timeout", new DurationType("migrate_to", "migrate_from"), it => it.MigrateTimeout,
-            (it, value) => it with { MigrateTimeout = value },
+            "migrate-timeout", new DurationType("migrate_to", "migrate_from"), owner => owner.MigrateTimeout,
+            (owner, value) => owner with { MigrateTimeout = value },
             "The timeout of each half of a live migration (migrate_to, migrate_from).",
-            isListed: it => it.AllowsMigration);
+            isListed: owner => owner.AllowsMigration);
 
     /// <summary>Meta attributes of a primitive. A member inherits them from its group.</summary>
     public static OptionTable<Resource> Meta { get; } = new OptionTable<Resource>("meta", Defaults)
         .Add(
-            "migration-threshold", new LimitType(), it => it.MigrationThreshold,
-            (it, value) => it with { MigrationThreshold = value },
+            "migration-threshold", new LimitType(), owner => owner.MigrationThreshold,
+            (owner, value) => owner with { MigrationThreshold = value },
             "At this fail count on a node the resource may not run there. 0 and INFINITY set no limit. Without "
             + "the key, a system service leaves a node after three failures, if it can run on another one.",
             OptionTraits.AlwaysListed)
         .Add(
-            "failure-timeout", Duration, it => it.FailureTimeout, (it, value) => it with { FailureTimeout = value },
+            "failure-timeout", Duration, owner => owner.FailureTimeout, (owner, value) => owner with { FailureTimeout = value },
             "The fail count is cleared after this time without a failure; 0s keeps it.", OptionTraits.AlwaysListed)
         .Add(
-            "allow-migrate", Flag, it => it.AllowsMigration, (it, value) => it with { AllowsMigration = value },
+            "allow-migrate", Flag, owner => owner.AllowsMigration, (owner, value) => owner with { AllowsMigration = value },
             "Whether the resource moves to another node while it runs, as a virtual machine can. Its agent needs "
             + "the actions migrate_to and migrate_from. In a group the members before it need it too.",
             OptionTraits.Vital)
         .Add(
-            "critical", Flag, it => it.IsCritical, (it, value) => it with { IsCritical = value },
+            "critical", Flag, owner => owner.IsCritical, (owner, value) => owner with { IsCritical = value },
             "With false the resource stops where it cannot run, and does not move the earlier members of its group "
             + "or what it is colocated with. It is the default of 'influence'.",
             OptionTraits.Vital)
         .Add(
-            "requires", RequirementChoices, it => it.Requires, (it, value) => it with { Requires = value },
+            "requires", RequirementChoices, owner => owner.Requires, (owner, value) => owner with { Requires = value },
             "What a lost node must have lost at least, before the resource is recovered from it.",
             OptionTraits.Vital | OptionTraits.NotImported);
 
@@ -117,31 +117,31 @@ internal static class ResourceOptions
     public static OptionTable<ResourceGroup> Group { get; } = new OptionTable<ResourceGroup>(
         "meta", new(Index: 0, Id: "", Members: [], Scores: [], Stickiness: 0, Started: true))
         .Add(
-            "resource-stickiness", AnyScore, it => it.Stickiness, (it, value) => it with { Stickiness = value },
+            "resource-stickiness", AnyScore, owner => owner.Stickiness, (owner, value) => owner with { Stickiness = value },
             "The score by which the resource prefers the node on which it runs. The default is that of the "
             + "cluster.",
             OptionTraits.AlwaysListed | OptionTraits.Summed | OptionTraits.DerivedDefault)
         .Add(
             "target-role", GroupTargetRoleChoices,
-            it => (Runs: it.Started, IsUnpromoted: it.Started && it.StaysUnpromoted),
-            (it, value) => it with { Started = value.Runs, StaysUnpromoted = value.IsUnpromoted },
+            owner => (Runs: owner.Started, IsUnpromoted: owner.Started && owner.StaysUnpromoted),
+            (owner, value) => owner with { Started = value.Runs, StaysUnpromoted = value.IsUnpromoted },
             "Whether the resource should run.", OptionTraits.AlwaysListed)
         .Add(
-            "priority", AnyScore, it => it.Priority, (it, value) => it with { Priority = value },
+            "priority", AnyScore, owner => owner.Priority, (owner, value) => owner with { Priority = value },
             "Where not all resources can run, those with the highest priority do.")
         .Add(
-            "multiple-active", MultipleActiveChoices, it => it.MultipleActive,
-            (it, value) => it with { MultipleActive = value },
+            "multiple-active", MultipleActiveChoices, owner => owner.MultipleActive,
+            (owner, value) => owner with { MultipleActive = value },
             "What follows when the resource is found running on several nodes.")
         .Add(
-            "is-managed", Flag, it => it.IsManaged, (it, value) => it with { IsManaged = value },
+            "is-managed", Flag, owner => owner.IsManaged, (owner, value) => owner with { IsManaged = value },
             "Whether the cluster starts and stops the resource. It monitors the resource in any case.",
             OptionTraits.Vital)
         .Add(
-            "maintenance", Flag, it => it.IsUnderMaintenance, (it, value) => it with { IsUnderMaintenance = value },
+            "maintenance", Flag, owner => owner.IsUnderMaintenance, (owner, value) => owner with { IsUnderMaintenance = value },
             "Leaves the resource alone: it is neither started, stopped nor monitored.", OptionTraits.Vital)
         .Add(
-            "quorum-scope", Text, it => it.QuorumScope, (it, value) => it with { QuorumScope = value },
+            "quorum-scope", Text, owner => owner.QuorumScope, (owner, value) => owner with { QuorumScope = value },
             "A zone. The resource runs only there, and only in a partition with that zone's quorum. It keeps running "
             + "without the cluster's quorum, but needs that to start.",
             OptionTraits.Vital | OptionTraits.NotImported);
@@ -151,10 +151,10 @@ internal static class ResourceOptions
     /// </summary>
     public static OptionTable<Resource> Member { get; } = new OptionTable<Resource>("meta", Defaults)
         .Add(
-            "resource-stickiness", AnyScore, it => it.Stickiness, (it, value) => it with { Stickiness = value },
+            "resource-stickiness", AnyScore, owner => owner.Stickiness, (owner, value) => owner with { Stickiness = value },
             "That of a member adds to that of its group while the member runs.", OptionTraits.Summed)
         .Add(
-            "target-role", TargetRoleChoices, it => it.Started, (it, value) => it with { Started = value },
+            "target-role", TargetRoleChoices, owner => owner.Started, (owner, value) => owner with { Started = value },
             "A member runs only if its group and the members before it do.");
 
     /// <summary>
@@ -164,64 +164,64 @@ internal static class ResourceOptions
     public static OptionTable<CloneOptions> Clone { get; } = new OptionTable<CloneOptions>(
         "clone", new(Max: 0, PromotedMax: 0, IsInterleaved: false, IsOrdered: false))
         .Add(
-            "interleave", Flag, it => it.IsInterleaved, (it, value) => it with { IsInterleaved = value },
+            "interleave", Flag, owner => owner.IsInterleaved, (owner, value) => owner with { IsInterleaved = value },
             "Whether an instance waits only for the instances on its own node of the clones before it.",
             OptionTraits.Vital | OptionTraits.AlwaysListed)
         .Add(
-            "ordered", Flag, it => it.IsOrdered, (it, value) => it with { IsOrdered = value },
+            "ordered", Flag, owner => owner.IsOrdered, (owner, value) => owner with { IsOrdered = value },
             "Whether the instances start one after the other.",
             OptionTraits.Vital | OptionTraits.AlwaysListed)
         .Add(
-            "notify", Flag, it => it.Notifies, (it, value) => it with { Notifies = value },
+            "notify", Flag, owner => owner.Notifies, (owner, value) => owner with { Notifies = value },
             "Whether the agents are notified before and after instances start, stop or change their role.",
             OptionTraits.Vital);
 
     public static OptionTable<ProcessOptions> Process { get; } = new OptionTable<ProcessOptions>(
         "process", ProcessOptions.None)
         .Add(
-            "user", Text, it => it.User, (it, value) => it with { User = value },
+            "user", Text, owner => owner.User, (owner, value) => owner with { User = value },
             "The user that runs the agent. The default is the user of the node.", OptionTraits.Vital)
         .Add(
-            "cgroup", Flag, it => it.HasCgroup, (it, value) => it with { HasCgroup = value },
+            "cgroup", Flag, owner => owner.HasCgroup, (owner, value) => owner with { HasCgroup = value },
             "A timeout and a stop also end processes that have left the session of the agent.")
         .Add(
-            "at-once", new NumberType(Min: 1, int.MaxValue), it => it.AtOnce,
-            (it, value) => it with { AtOnce = value },
+            "at-once", new NumberType(Min: 1, int.MaxValue), owner => owner.AtOnce,
+            (owner, value) => owner with { AtOnce = value },
             "An action waits while so many ordered actions of the same agent are under way on its node. All "
             + "services of systemd count as one agent, and so do all init scripts.");
 
     public static OptionTable<WatchOptions> Watch { get; } = new OptionTable<WatchOptions>("watch", WatchOptions.None)
         .Add(
-            "start-grace", Duration, it => it.StartGrace, (it, value) => it with { StartGrace = value },
+            "start-grace", Duration, owner => owner.StartGrace, (owner, value) => owner with { StartGrace = value },
             "For this long after a start, failed monitors and missing heartbeats do not count.")
         .Add(
-            "jitter", Duration, it => it.Jitter, (it, value) => it with { Jitter = value },
+            "jitter", Duration, owner => owner.Jitter, (owner, value) => owner with { Jitter = value },
             "A monitor comes up to this much earlier than its interval says.")
         .Add(
-            "reports", Flag, it => it.TakesReports, (it, value) => it with { TakesReports = value },
+            "reports", Flag, owner => owner.TakesReports, (owner, value) => owner with { TakesReports = value },
             "Clients on the node may report the health of the resource. The default is true only with "
             + "heartbeat-timeout.",
             OptionTraits.DerivedDefault)
         .Add(
-            "heartbeat-warning", Duration, it => it.HeartbeatWarning,
-            (it, value) => it with { HeartbeatWarning = value },
+            "heartbeat-warning", Duration, owner => owner.HeartbeatWarning,
+            (owner, value) => owner with { HeartbeatWarning = value },
             "After this time without a report the resource is degraded; 0s for never.")
         .Add(
-            "heartbeat-timeout", Duration, it => it.HeartbeatTimeout,
-            (it, value) => it with { HeartbeatTimeout = value },
+            "heartbeat-timeout", Duration, owner => owner.HeartbeatTimeout,
+            (owner, value) => owner with { HeartbeatTimeout = value },
             "After this time without a report the resource has failed; 0s for never.")
         .Add(
-            "pid-file", Text, it => it.PidFile, (it, value) => it with { PidFile = value },
+            "pid-file", Text, owner => owner.PidFile, (owner, value) => owner with { PidFile = value },
             "The file with the id of the process whose end is a failure of the resource.")
         .Add(
-            "cgroup", Text, it => it.Cgroup, (it, value) => it with { Cgroup = value },
+            "cgroup", Text, owner => owner.Cgroup, (owner, value) => owner with { Cgroup = value },
             "The resource has failed when this control group is empty, such as /system.slice/nginx.service for a "
             + "unit of systemd.")
         .Add(
-            "port", new NumberType(Min: 1, ushort.MaxValue), it => it.Port, (it, value) => it with { Port = value },
+            "port", new NumberType(Min: 1, ushort.MaxValue), owner => owner.Port, (owner, value) => owner with { Port = value },
             "The resource has failed when no program listens at this TCP port any more.")
         .Add(
-            "file", Text, it => it.File, (it, value) => it with { File = value },
+            "file", Text, owner => owner.File, (owner, value) => owner with { File = value },
             "The resource has failed when this file, socket or folder vanishes.");
 
     /// <summary>

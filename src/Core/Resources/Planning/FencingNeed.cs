@@ -98,32 +98,32 @@ public static class FencingNeed
         Invariant.That(situation.Members.Contains(situation.Condemned));
         // Condemned holds the members that the last plan wanted fenced. Each stays on the list until it has reported in
         // this view. After that, its report decides.
-        var nodes = situation.Condemned - situation.Reported;
+        var membersToFence = situation.Condemned - situation.Reported;
         for (var group = 0; group < situation.Configuration.Groups.Count; group++)
         {
             if (!situation.IsManaged[group]) continue;
             var members = situation.Configuration.Groups[group].Members;
             for (var i = 0; i < members.Count; i++)
                 // BeyondRepair holds the nodes where the stop has failed, or where a failure demands fencing.
-                nodes |= situation.Table.BeyondRepair(members[i].Index) - situation.Maintenance;
+                membersToFence |= situation.Table.BeyondRepair(members[i].Index) - situation.Maintenance;
         }
 
-        foreach (var orphan in OrphanStopPlanner.FindOrphansRequiringFencing(situation)) nodes += orphan.Node;
+        foreach (var orphan in OrphanStopPlanner.FindOrphansRequiringFencing(situation)) membersToFence += orphan.Node;
         var nodesWithoutTicket = NodeSet.Empty;
         foreach (var ticket in situation.Configuration.Tickets)
             nodesWithoutTicket |= FindMembersRunningWithoutTicket(ticket, situation);
-        nodes = (nodes | nodesWithoutTicket) & situation.Members;
-        var survivors = situation.Members - nodes;
+        membersToFence = (membersToFence | nodesWithoutTicket) & situation.Members;
+        var survivors = situation.Members - membersToFence;
 
         // A member that has yet to report may share the fault, so do not count it among the survivors (scenario
         // a-hung-file-server-causes-no-fence-loop). There are two exceptions:
         // - After the loss of a ticket, do not wait for reports, because the other site does not wait either.
         // - If the last plan already wanted all these nodes fenced, that decision stands.
-        var hasNewlyFailedNodes = !situation.Condemned.Contains(nodes);
+        var hasNewlyFailedNodes = !situation.Condemned.Contains(membersToFence);
         if (nodesWithoutTicket.IsEmpty && hasNewlyFailedNodes) survivors &= situation.Reported;
-        if (nodes.IsEmpty) return nodes;
+        if (membersToFence.IsEmpty) return membersToFence;
         // Fence only if the survivors could still manage resources, which normally means that they keep the quorum.
-        return Authority.WouldManage(survivors, situation.Quorum, situation.Configuration) ? nodes : NodeSet.Empty;
+        return Authority.WouldManage(survivors, situation.Quorum, situation.Configuration) ? membersToFence : NodeSet.Empty;
     }
 
     /// <summary>

@@ -49,9 +49,9 @@ internal sealed class LastTargets(int groupCount)
             || (situation.Configuration.Agreed.IsNew && !plan.AwaitedUnseen.IsEmpty);
         for (var i = 0; i < _nodeByGroup.Length; i++)
         {
-            var isFinal = !isProvisional || _nodeByGroup[i] is not null
+            var shouldRemember = !isProvisional || _nodeByGroup[i] is not null
                 || situation.IsActive(situation.Configuration.Groups[i]);
-            if (isFinal) _nodeByGroup[i] = plan.Targets[i] ?? _nodeByGroup[i];
+            if (shouldRemember) _nodeByGroup[i] = plan.Targets[i] ?? _nodeByGroup[i];
         }
     }
 }

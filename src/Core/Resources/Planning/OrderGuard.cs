@@ -112,7 +112,7 @@ internal sealed class OrderGuard(SchedulerModel model)
             var users = NodeSet.Empty;
             foreach (var other in FindNodesWhereUserMustEnd(requirement, provider, node, situation))
                 if (MayBeActive(requirement.User, other, situation)
-                    && !MustNotBeStopped(requirement.User, other, situation))
+                    && !IsStopForbidden(requirement.User, other, situation))
                     users += other;
             if (!users.IsEmpty) return new OrderWait(requirement.User, users);
         }
@@ -157,7 +157,7 @@ internal sealed class OrderGuard(SchedulerModel model)
     /// Whether the cluster is not allowed to stop the user on that node. The guard does not wait for such a user,
     /// because the wait would never end. The scheduler alone then decides whether the provider may be stopped.
     /// </summary>
-    private bool MustNotBeStopped(ResourceRole user, NodeId node, in Situation situation)
+    private bool IsStopForbidden(ResourceRole user, NodeId node, in Situation situation)
     {
         var group = model.GroupOf(user.Resource);
         var isBlockedByMultipleActive =

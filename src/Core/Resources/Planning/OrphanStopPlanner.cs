@@ -77,7 +77,7 @@ internal sealed class OrphanStopPlanner
     /// </summary>
     public void BreakCycle()
     {
-        if (!_hasDeferredStop || !IsIdle()) return;
+        if (!_hasDeferredStop || !IsClusterIdle()) return;
         var users =
             _orphansToStop.SelectMany(orphan => OrphanRules.GetConfiguredDependents(orphan, _situation).Reverse());
         var firstUserSteps = users.Select(GetScheduledDemotionsOrStops).FirstOrDefault(steps => steps.Length > 0);
@@ -129,7 +129,7 @@ internal sealed class OrphanStopPlanner
                 && !OrphanRules.GetConfiguredDependents(each, _situation).Any(IsStopAwaited));
         // Orphans of different revisions can each be ordered before the other. Break that deadlock by picking one,
         // preferably one that no orphan needs.
-        if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _prerequisiteIds.Contains(each.Id)).Take(1);
+        if (due.Count == 0 && IsClusterIdle()) return ready.OrderBy(each => _prerequisiteIds.Contains(each.Id)).Take(1);
         var limits = _situation.Configuration.Properties;
         var busy = Array.FindAll(_orphansToStop, each => each.IsBusy);
         var withinNodeLimits = due.GroupBy(each => each.Node)
@@ -173,20 +173,20 @@ internal sealed class OrphanStopPlanner
     private bool IsStopAwaited(int resource)
     {
         var table = _situation.Table;
-        var idle = table.In(resource, ResourceState.Stopped);
+        var outOfTheWayNodes = table.In(resource, ResourceState.Stopped);
         // A user that needed the orphan only in its promoted role is out of the way once it is demoted.
         var needsOnlyDemotion = _usersToEnd.Contains(new ResourceRole(resource, IsPromoted: true).Index)
             && !_usersToEnd.Contains(new ResourceRole(resource).Index);
-        if (needsOnlyDemotion) idle |= table.In(resource, ResourceState.Started);
-        var isIdleOnAllMembers = idle.Contains(_situation.Members);
-        if (isIdleOnAllMembers) return false;
+        if (needsOnlyDemotion) outOfTheWayNodes |= table.In(resource, ResourceState.Started);
+        var hasEndedOnAllMembers = outOfTheWayNodes.Contains(_situation.Members);
+        if (hasEndedOnAllMembers) return false;
         var group = SchedulerModel.GetOrCreate(_situation.Configuration).GroupOf(resource);
         // IsPassing means that the group has no lasting obstacle, so its stop will come.
         return _plan.Obstacles[group.Index].IsPassing;
     }
 
     /// <summary>Whether nothing is planned, under way or awaited, so that no wait can end by itself.</summary>
-    private bool IsIdle() => _plan.Actions.Count == 0
+    private bool IsClusterIdle() => _plan.Actions.Count == 0
         && (_plan.Fence | _plan.NotKnownOff).IsEmpty
         && !_orphansToStop.Any(each => each.IsBusy)
         && _situation.Pending.All(each => each is null)

@@ -152,16 +152,16 @@ internal sealed class PromotionOrder(SchedulerModel model, StepTracker steps, Pl
     private bool WaitsForRestart(in PlannedAction step)
     {
         if (step.Action != AgentAction.Promote) return false;
-        var restarting = NodeSet.Empty;
+        var restartingNodes = NodeSet.Empty;
         foreach (var member in model.GroupOf(step.Resource).Members)
             foreach (var node in steps.GetNodesAwaiting(AgentAction.Start, member.Index) - step.Node)
                 // Do not wait for an instance whose start has failed, as it would be retried for ever.
                 if (_situation.Table[node, member.Index].Failed?.Action != AgentAction.Start)
-                    restarting += node;
-        if (ContainsHealthyPrimary(restarting, step.Resource)) return true;
-        if (restarting.IsEmpty) return false;
+                    restartingNodes += node;
+        if (ContainsHealthyPrimary(restartingNodes, step.Resource)) return true;
+        if (restartingNodes.IsEmpty) return false;
         foreach (var other in model.GroupsByComponent[model.ComponentByResource[step.Resource]])
-            if (!_situation.IsManaged[other.Index] && _situation.HomesOf(other).Overlaps(restarting))
+            if (!_situation.IsManaged[other.Index] && _situation.HomesOf(other).Overlaps(restartingNodes))
                 return true;
         return false;
     }

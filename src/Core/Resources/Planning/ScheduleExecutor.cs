@@ -51,10 +51,10 @@ internal sealed class ScheduleExecutor
     // Resources are related if constraints connect them, and a set of related resources is called a component. Each
     // component has one entry, at its lowest resource index. The entry is true if an action is under way that the
     // schedule does not contain.
-    private readonly bool[] _hasUnscheduledAction;
+    private readonly bool[] _hasUnscheduledActionByComponent;
 
     // Indexed in the same way: how many copies of the related resources have yet to be probed.
-    private readonly int[] _unprobedCounts;
+    private readonly int[] _unprobedCountByComponent;
     private ClusterSchedule? _schedule;
     private Situation _situation;
 
@@ -77,8 +77,8 @@ internal sealed class ScheduleExecutor
         _promotionOrder = new PromotionOrder(_model, _steps, plan);
         _isUnderWay = step => _situation.UnderWay(step.Resource, step.Node) is not null;
         _mustWait = step => !TryAdmitStep(step);
-        _hasUnscheduledAction = new bool[_model.ComponentByResource.Length];
-        _unprobedCounts = new int[_model.ComponentByResource.Length];
+        _hasUnscheduledActionByComponent = new bool[_model.ComponentByResource.Length];
+        _unprobedCountByComponent = new int[_model.ComponentByResource.Length];
     }
 
     /// <summary>The current schedule. It stays the same object as long as its input does not change.</summary>
@@ -104,9 +104,9 @@ internal sealed class ScheduleExecutor
         }
         _steps.Reopen(UsesQueues() ? GetQueueNumber : static _ => NotQueued);
         MarkUnscheduledActions();
-        Array.Clear(_unprobedCounts);
-        for (var i = 0; i < _unprobedCounts.Length; i++)
-            _unprobedCounts[_model.ComponentByResource[i]] +=
+        Array.Clear(_unprobedCountByComponent);
+        for (var i = 0; i < _unprobedCountByComponent.Length; i++)
+            _unprobedCountByComponent[_model.ComponentByResource[i]] +=
                 (situation.Table.In(i, ResourceState.Unknown) & situation.Members).Count;
         foreach (var group in _model.Groups)
         {
@@ -120,7 +120,7 @@ internal sealed class ScheduleExecutor
     }
 
     /// <summary>Whether the resource's steps wait for an action outside the schedule, such as a notification.</summary>
-    public bool WaitsForUnscheduledAction(int resource) => _hasUnscheduledAction[_model.ComponentByResource[resource]];
+    public bool WaitsForUnscheduledAction(int resource) => _hasUnscheduledActionByComponent[_model.ComponentByResource[resource]];
 
     /// <summary>Whether a stop or demotion of the resource has been sent, or is under way, on any member.</summary>
     public bool IsStoppingOrDemoting(int resource) => !GetBusyNodes(resource)
@@ -154,7 +154,7 @@ internal sealed class ScheduleExecutor
         Invariant.That(_situation.Reported.Contains(node));
         if (!TryApplyReport(resource, node, before, after)) return false;
         _hasProgressed = true;
-        if (before.State == ResourceState.Unknown) _unprobedCounts[_model.ComponentByResource[resource]]--;
+        if (before.State == ResourceState.Unknown) _unprobedCountByComponent[_model.ComponentByResource[resource]]--;
         // Use no window while there are orphans, because the due steps that they hold back could fill it.
         if (MayUnblockSteps(resource, before.State, after.State))
             FillDueActions(isWindowed: _situation.Orphans.Count == 0);
@@ -221,12 +221,12 @@ internal sealed class ScheduleExecutor
     /// </summary>
     private void MarkUnscheduledActions()
     {
-        Array.Clear(_hasUnscheduledAction);
-        for (var i = 0; i < _hasUnscheduledAction.Length; i++)
+        Array.Clear(_hasUnscheduledActionByComponent);
+        for (var i = 0; i < _hasUnscheduledActionByComponent.Length; i++)
             foreach (var node in GetBusyNodes(i))
                 if (_situation.UnderWay(i, node) is { } action && !_steps.HasOpenStep(action, i, node))
-                    _hasUnscheduledAction[_model.ComponentByResource[i]] = true;
-        _steps.MarkPrematureActions(_situation, _hasUnscheduledAction);
+                    _hasUnscheduledActionByComponent[_model.ComponentByResource[i]] = true;
+        _steps.MarkPrematureActions(_situation, _hasUnscheduledActionByComponent);
     }
 
     /// <summary>The members on which an action for the resource has been ordered, or is under way.</summary>
@@ -308,7 +308,7 @@ internal sealed class ScheduleExecutor
     {
         var component = _model.ComponentByResource[step.Resource];
         Invariant.That(component <= step.Resource);
-        if (_hasUnscheduledAction[component]
+        if (_hasUnscheduledActionByComponent[component]
             || PlacementLock.MustWaitForLock(_model.GroupOf(step.Resource), _situation))
             return false;
         // While the targets are provisional, only a group that has been placed before may start.
@@ -317,7 +317,7 @@ internal sealed class ScheduleExecutor
         // A related resource that is not probed yet counts as stopped, so the schedule may stop its healthy dependents.
         // The probe may find it running after all, so a step on a healthy resource waits for the probe.
         var isHealthy = _situation.Table[step.Node, step.Resource].State.IsRunning();
-        var awaitsProbe = isHealthy && (_unprobedCounts[component] > 0 || MakesRoomForUnprobed(step));
+        var awaitsProbe = isHealthy && (_unprobedCountByComponent[component] > 0 || MakesRoomForUnprobed(step));
         return !awaitsProbe && _stepGuard.TryAdmit(step);
     }
 
@@ -362,7 +362,7 @@ internal sealed class ScheduleExecutor
         {
             if (FindObstacle(members[i].Index) is not { Kind: not ObstacleKind.None } obstacle) continue;
             var waitsForState = obstacle.Kind == ObstacleKind.WaitsForAction
-                && (PlacementLock.MustWaitForLock(group, _situation) || LacksState(group));
+                && (PlacementLock.MustWaitForLock(group, _situation) || IsHeldByStaleState(group));
             if (waitsForState) return obstacle with { Kind = ObstacleKind.WaitsForState };
             return FindLaterMemberFailure(obstacle, group) ?? obstacle;
         }
@@ -385,7 +385,7 @@ internal sealed class ScheduleExecutor
                 return CreateFailureObstacle(ObstacleKind.Invalid, reportingNodes, members[i].Index);
         if (QuorumScopeRules.HasLostZoneQuorum(group, _situation))
             return QuorumScopeRules.CreateObstacle(group, _situation);
-        if (LacksState(group)) return Obstacle.Of(ObstacleKind.WaitsForState, _situation.Members);
+        if (IsHeldByStaleState(group)) return Obstacle.Of(ObstacleKind.WaitsForState, _situation.Members);
         if (!Schedule.GetFinalActiveNodes(members[enabledMembers - 1].Index).IsEmpty)
             return Obstacle.Of(ObstacleKind.None);
         return _situation.FindMissingTicket(group) is { } ticket
@@ -408,7 +408,7 @@ internal sealed class ScheduleExecutor
     }
 
     /// <summary>Whether the group cannot start or be promoted because the replicated state may be outdated.</summary>
-    private bool LacksState(ResourceGroup group) =>
+    private bool IsHeldByStaleState(ResourceGroup group) =>
         _situation.IsStale && _model.GetStalePolicy(_situation).IsHoldingBack(group, _situation);
 
     /// <summary>Returns the members on which a failure of the resource demands that <c>on-fail</c> response.</summary>
@@ -483,7 +483,7 @@ internal sealed class ScheduleExecutor
             foreach (var node in GetNodesAwaiting(action, resource))
                 if (_stepGuard.Orders.FindWait(new PlannedAction(resource, node, action), _situation) is { } wait
                     && IsIdle(_model.GroupOf(wait.Other.Resource))
-                    && !_hasUnscheduledAction[_model.ComponentByResource[resource]])
+                    && !_hasUnscheduledActionByComponent[_model.ComponentByResource[resource]])
                     return wait;
         return null;
     }

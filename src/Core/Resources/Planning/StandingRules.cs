@@ -52,7 +52,7 @@ internal static class StandingRules
         var isSeen = situation.Seen.Contains(node);
         if (situation.Members.Contains(node)) return NodeStanding.Member;
         if (situation.KnownOff.Contains(node)) return NodeStanding.Off;
-        if (IsSpared(node, situation)) return NodeStanding.Detached;
+        if (IsDetachedAndSpared(node, situation)) return NodeStanding.Detached;
         if (!properties.FencingEnabled)
         {
             var isRejoining = isSeen && situation.Rejoining.Contains(node);
@@ -78,7 +78,7 @@ internal static class StandingRules
     /// Whether the node has detached and must not be fenced, as under maintenance. Until all members have reported,
     /// this node may not know that there is a maintenance, so a detached node is spared until then too.
     /// </summary>
-    private static bool IsSpared(NodeId node, in Situation situation)
+    private static bool IsDetachedAndSpared(NodeId node, in Situation situation)
     {
         if (!situation.AbsentDetached.Contains(node)) return false;
         var properties = situation.Configuration.Properties;
@@ -117,7 +117,7 @@ internal static class StandingRules
         if (!PairRules.RemoteNodesFollowWinner(cluster) || !cluster.RemoteNodes.Contains(node)) return false;
         // The peer holds the remote node up only if the peer itself is really going to be fenced.
         foreach (var peer in PairRules.FindUnfencedPeer(cluster, situation.Members, situation.KnownOff))
-            if (IsKnownToHaveRun(peer, situation) && !IsSpared(peer, situation)
+            if (IsKnownToHaveRun(peer, situation) && !IsDetachedAndSpared(peer, situation)
                 && !IsPostponedByMaintenance(peer, situation))
                 return true;
         return false;

@@ -27,7 +27,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
 
     // For clones: the nodes admitted in the current batch, at the index that GetAdmittedIndex returns. Null until the
     // batch admits such a step.
-    private NodeSet[]? _admitted;
+    private NodeSet[]? _admittedNodes;
 
     // The starts of instances of globally unique clones admitted in the current batch.
     private List<(int Group, NodeId Node)>? _admittedInstanceStarts;
@@ -46,7 +46,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     /// <summary>Begins a batch: the steps that are checked from now on are sent together.</summary>
     public void BeginBatch()
     {
-        _admitted = null;
+        _admittedNodes = null;
         _admittedInstanceStarts = null;
         _capacity.Clear();
         Orders.BeginBatch();
@@ -156,9 +156,9 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         var members = group.Members;
         for (var i = 0; i < members.Count; i++)
         {
-            var isAbsentElsewhere =
+            var satisfiesSingleNodeRule =
                 group.CloneOptions is not null || (GetPossiblyActiveNodes(members[i].Index) - node).IsEmpty;
-            if (action == AgentAction.Start && !isAbsentElsewhere) return false;
+            if (action == AgentAction.Start && !satisfiesSingleNodeRule) return false;
             var state = situation.Table[node, members[i].Index].State;
             if (members[i].Index > resource && state != ResourceState.Stopped) return false;
             if (members[i].Index < resource && action == AgentAction.Start && !state.IsRunning()) return false;
@@ -185,7 +185,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         foreach (var member in group.Members)
             foreach (var other in situation.Members - node)
                 if (situation.UnderWay(member.Index, other) == AgentAction.Start
-                    || _admitted?[GetAdmittedIndex(member.Index, isPromotion: false)].Contains(other) == true)
+                    || _admittedNodes?[GetAdmittedIndex(member.Index, isPromotion: false)].Contains(other) == true)
                     return true;
         return false;
     }
@@ -203,7 +203,7 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         Invariant.That(!occupiedNodes.Overlaps(plan.NotKnownOff)); // Lost nodes are counted separately.
         var lost = plan.NotKnownOff & GetPossibleHosts(resource);
         var admittedIndex = GetAdmittedIndex(resource, isPromotion);
-        occupiedNodes = (occupiedNodes | (_admitted?[admittedIndex] ?? NodeSet.Empty)) - node;
+        occupiedNodes = (occupiedNodes | (_admittedNodes?[admittedIndex] ?? NodeSet.Empty)) - node;
         if (occupiedNodes.Count >= maxInstances) return false;
         if (FindUnfencedPeer() is { IsEmpty: false } unfencedPeer)
         {
@@ -219,8 +219,8 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         else if (maxInstances > 1)
         {
             // Remember the node for the rest of the batch. Only a clone can have several such steps in one batch.
-            _admitted ??= new NodeSet[2 * _blockingLostNodes.Length];
-            _admitted[admittedIndex] += node;
+            _admittedNodes ??= new NodeSet[2 * _blockingLostNodes.Length];
+            _admittedNodes[admittedIndex] += node;
         }
         return hasRoom;
     }
@@ -261,30 +261,30 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
     {
         var group = model.GroupOf(resource);
         // Each instance of a globally unique clone is a group of its own. Other groups have no such limit.
-        if (group.Instance is not { Owner: var clone }) return true;
+        if (group.Instance is not { Owner: var uniqueClone }) return true;
         // Count the other instances that may be promoted: on a member, only on a lost node, and on this node.
         var promotedOnMembers = 0;
         var promotedOnLostNodes = 0;
         var promotedOnThisNode = 0;
         var lost = NodeSet.Empty;
-        _admitted ??= new NodeSet[2 * _blockingLostNodes.Length];
-        var admitted = _admitted;
+        _admittedNodes ??= new NodeSet[2 * _blockingLostNodes.Length];
+        var admitted = _admittedNodes;
         foreach (var other in group.SiblingsIn(situation.Configuration.Groups).Where(each => each != group))
         {
-            var nodes = NodeSet.Empty;
+            var promotedNodes = NodeSet.Empty;
             foreach (var member in other.Members)
-                nodes |= GetPossiblyPromotedNodes(member.Index)
+                promotedNodes |= GetPossiblyPromotedNodes(member.Index)
                     | admitted[GetAdmittedIndex(member.Index, isPromotion: true)];
             var lostHosts = plan.NotKnownOff & GetPossibleHosts(other.Members[0].Index);
             lost |= lostHosts;
-            if (!nodes.IsEmpty) promotedOnMembers++;
+            if (!promotedNodes.IsEmpty) promotedOnMembers++;
             else if (!lostHosts.IsEmpty) promotedOnLostNodes++;
-            if (nodes.Contains(node)) promotedOnThisNode++;
+            if (promotedNodes.Contains(node)) promotedOnThisNode++;
         }
 
-        Invariant.That(promotedOnThisNode <= promotedOnMembers && promotedOnMembers + promotedOnLostNodes < clone.Max);
-        if (promotedOnMembers >= clone.PromotedMax || promotedOnThisNode >= clone.PromotedNodeMax) return false;
-        var hasRoom = promotedOnMembers + promotedOnLostNodes < clone.PromotedMax;
+        Invariant.That(promotedOnThisNode <= promotedOnMembers && promotedOnMembers + promotedOnLostNodes < uniqueClone.Max);
+        if (promotedOnMembers >= uniqueClone.PromotedMax || promotedOnThisNode >= uniqueClone.PromotedNodeMax) return false;
+        var hasRoom = promotedOnMembers + promotedOnLostNodes < uniqueClone.PromotedMax;
         if (hasRoom) admitted[GetAdmittedIndex(resource, isPromotion: true)] += node;
         else RecordBlockingLostNodes(resource, lost);
         return hasRoom;

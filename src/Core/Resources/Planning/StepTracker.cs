@@ -57,7 +57,7 @@ internal sealed class StepTracker(SchedulerModel model)
 
             var resource = steps[i].Resource;
             if (resource < 0) continue;
-            _steps[i].Previous = _lastStepOfResource[resource];
+            _steps[i].PreviousOfResource = _lastStepOfResource[resource];
             _lastStepOfResource[resource] = i;
         }
     }
@@ -120,7 +120,7 @@ internal sealed class StepTracker(SchedulerModel model)
         if (after.State.IsChanging()) return true;
         _open[(int)action, resource] -= node;
         UpdateCounts(action, delta: -1);
-        for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].Previous)
+        for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].PreviousOfResource)
         {
             var isMatchingReadyStep =
                 _steps[i].Action == action && _steps[i].Node == node && _steps[i].PendingPredecessors == 0;
@@ -157,7 +157,7 @@ internal sealed class StepTracker(SchedulerModel model)
     /// <summary>Returns the resource's ready steps that a window may leave out.</summary>
     public IEnumerable<PlannedAction> GetQueuedSteps(int resource)
     {
-        for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].Previous)
+        for (var i = _lastStepOfResource[resource]; i >= 0; i = _steps[i].PreviousOfResource)
             if (_steps[i] is { PendingPredecessors: 0, Queue: > UnlimitedQueue } step && IsOpen(step))
                 yield return step.Planned;
     }
@@ -173,15 +173,15 @@ internal sealed class StepTracker(SchedulerModel model)
         {
             // Predecessors come first in the array, so their flags are up to date. Probes do not count, because a probe
             // on a node that has just joined is no reason to hold up the recovery of other instances.
-            step.FollowsChange = false;
+            step.HasOpenPredecessor = false;
             foreach (var index in step.After)
             {
                 var predecessor = _steps[index];
-                step.FollowsChange |=
-                    predecessor.FollowsChange || (predecessor.Action != AgentAction.Monitor && IsOpen(predecessor));
+                step.HasOpenPredecessor |=
+                    predecessor.HasOpenPredecessor || (predecessor.Action != AgentAction.Monitor && IsOpen(predecessor));
             }
 
-            var isPremature = step is { FollowsChange: true, Action: AgentAction.Start or AgentAction.Promote }
+            var isPremature = step is { HasOpenPredecessor: true, Action: AgentAction.Start or AgentAction.Promote }
                 && IsOpen(step)
                 && situation.UnderWay(step.Resource, step.Node) == step.Action;
             if (isPremature) isMarkedByRoot[model.ComponentByResource[step.Resource]] = true;
@@ -251,7 +251,7 @@ internal sealed class StepTracker(SchedulerModel model)
         public List<int>? Successors { get; set; }
 
         /// <summary>The index of the previous step of the same resource, or -1.</summary>
-        public int Previous { get; set; }
+        public int PreviousOfResource { get; set; }
 
         /// <summary>The number of its queue; -1 for a probe or a pseudo-action, which is never sent.</summary>
         public int Queue { get; set; }
@@ -259,6 +259,6 @@ internal sealed class StepTracker(SchedulerModel model)
         /// <summary>
         /// Whether it waited, directly or not, for an open step other than a probe when the plan was made.
         /// </summary>
-        public bool FollowsChange { get; set; }
+        public bool HasOpenPredecessor { get; set; }
     }
 }

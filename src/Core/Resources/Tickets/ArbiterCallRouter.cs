@@ -15,7 +15,7 @@ internal sealed class ArbiterCallRouter(TicketClient client)
     private readonly List<OpenCall> _openCalls = [];
 
     // By arbiter key (see GetArbiterKey): why the last direct call has failed. An answer removes the entry.
-    private readonly SortedDictionary<string, string> _lastFaults = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, string> _lastErrorByArbiter = new(StringComparer.Ordinal);
 
     // By node index, in this view: a bit for each arbiter that does not answer that peer.
     private readonly SortedDictionary<int, int> _unreachableMaskByPeer = [];
@@ -25,13 +25,13 @@ internal sealed class ArbiterCallRouter(TicketClient client)
 
     /// <summary>A mask in which bit i is set if the ticket's arbiter number i does not answer this node.</summary>
     public int UnreachableMask =>
-        client.Ticket.Arbiters.Select((each, i) => _lastFaults.ContainsKey(GetArbiterKey(each)) ? 1 << i : 0).Sum();
+        client.Ticket.Arbiters.Select((each, i) => _lastErrorByArbiter.ContainsKey(GetArbiterKey(each)) ? 1 << i : 0).Sum();
 
     /// <summary>The arbiters that do not answer this node, each with the reason.</summary>
     public IEnumerable<string> Faults =>
         from each in client.Ticket.Arbiters
-        where _lastFaults.ContainsKey(GetArbiterKey(each))
-        select $"{each.Host}: {_lastFaults[GetArbiterKey(each)]}";
+        where _lastErrorByArbiter.ContainsKey(GetArbiterKey(each))
+        select $"{each.Host}: {_lastErrorByArbiter[GetArbiterKey(each)]}";
 
     /// <summary>The times at which <see cref="Advance"/> has failures to deliver.</summary>
     public IEnumerable<Instant> Deadlines =>
@@ -39,7 +39,7 @@ internal sealed class ArbiterCallRouter(TicketClient client)
 
     public void OnViewChanged() => _unreachableMaskByPeer.Clear();
 
-    public void OnPeerReport(NodeId from, SharedTicket shared) => _unreachableMaskByPeer[from.Index] = shared.Unreached;
+    public void OnPeerReport(NodeId from, SharedTicket report) => _unreachableMaskByPeer[from.Index] = report.Unreached;
 
     /// <summary>
     /// Calls the arbiter directly. If its last direct call has failed, also asks one of <paramref name="relays"/> that
@@ -50,7 +50,7 @@ internal sealed class ArbiterCallRouter(TicketClient client)
         var openCall = new OpenCall(call);
         _openCalls.Add(openCall);
         effects.Ask(call);
-        if (!_lastFaults.ContainsKey(GetArbiterKey(call.Arbiter))) return;
+        if (!_lastErrorByArbiter.ContainsKey(GetArbiterKey(call.Arbiter))) return;
 
         // Choose among the peers that reach the arbiter. A peer that has not reported yet is assumed not to.
         var arbiterBit = 1 << client.Ticket.Arbiters.ToList().IndexOf(call.Arbiter);
@@ -95,11 +95,11 @@ internal sealed class ArbiterCallRouter(TicketClient client)
         if (reply.Answer is null)
         {
             openCall.Failure = reply;
-            _lastFaults[GetArbiterKey(openCall.Call.Arbiter)] = reply.Fault;
+            _lastErrorByArbiter[GetArbiterKey(openCall.Call.Arbiter)] = reply.Fault;
             return;
         }
 
-        _lastFaults.Remove(GetArbiterKey(openCall.Call.Arbiter));
+        _lastErrorByArbiter.Remove(GetArbiterKey(openCall.Call.Arbiter));
         _openCalls.Remove(openCall);
         Deliver(now, openCall, reply);
     }

@@ -17,8 +17,8 @@ namespace Ocf.Resources;
 /// </para>
 /// </remarks>
 /// <param name="knownSince">When this incarnation of the arbiter learnt of the ticket.</param>
-/// <param name="stored">The ticket's record at that time.</param>
-internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
+/// <param name="storedRecord">The ticket's record at that time.</param>
+internal sealed class ServedTicket(Instant knownSince, TicketRecord storedRecord)
 {
     /// <summary>
     /// The release delay for a site that has handed the ticket to itself, because it may only be restarting.
@@ -30,7 +30,7 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
     // By site: the reservation time in its last request.
     private readonly SortedDictionary<string, TimeSpan> _reservationBySite = new(StringComparer.Ordinal);
     private readonly Instant _knownSince = knownSince;
-    private Instant _reservedUntil = stored.Holder == "" ? knownSince : knownSince + stored.Reservation;
+    private Instant _reservedUntil = storedRecord.Holder == "" ? knownSince : knownSince + storedRecord.Reservation;
 
     // When the term began here, or the quarantine ended.
     private Instant _termOpenedAt = knownSince;
@@ -40,12 +40,12 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
 
     // The period during which a clone of the holder is reported. Requests from another lessee under the holder's name
     // begin and extend it.
-    private (Instant From, Instant Until) _clonePeriod;
+    private (Instant From, Instant Until) _cloneWarningPeriod;
 
     // The last holder, if its last request reported that it cannot use the ticket.
-    private string? _idleSite;
+    private string? _holderUnableToUseTicket;
 
-    public TicketRecord Record { get; private set; } = stored;
+    public TicketRecord Record { get; private set; } = storedRecord;
 
     /// <summary>Returns the record, without its holder if the reservation has expired.</summary>
     public TicketRecord GetRecordAt(Instant now) =>
@@ -53,7 +53,7 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
 
     /// <summary>Whether a second cluster keeps asking under the name of the holder.</summary>
     public bool IsCloneAskingAt(Instant now) =>
-        now >= _clonePeriod.From && now < _clonePeriod.Until && now < _reservedUntil;
+        now >= _cloneWarningPeriod.From && now < _cloneWarningPeriod.Until && now < _reservedUntil;
 
     /// <summary>Whether the request describes the ticket with the same sites and number of arbiters.</summary>
     public bool Matches(TicketRequest request) =>
@@ -108,11 +108,11 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         if (isLeased) Reserve(now, site, request);
         // Note whether the holder can run the ticket's resources. Only its coordinator says so; other members watch.
         if (Record.Holder == site && request.Stance != TicketStance.Watches)
-            _idleSite = request.Shortfall >= TicketUse.Unusable ? site : null;
+            _holderUnableToUseTicket = request.Shortfall >= TicketUse.Unusable ? site : null;
         if (Record != previousRecord && Record.Term != TicketTerm.None) effects.Write(Record);
 
         var siteThatNeverAsked = Record.Sites.FirstOrDefault(each => !_reservationBySite.ContainsKey(each), "");
-        var siteWithOtherTimes =
+        var siteWithOtherReservationTime =
             _reservationBySite.Keys.FirstOrDefault(each => _reservationBySite[each] != request.Reservation, "");
         return new TicketAnswer(
             Record.Term,
@@ -122,11 +122,11 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
             IsAvailable: MayAcquire(now, site, request),
             Quarantine: Record.IsQuarantined ? remainingQuarantine : TimeSpan.Zero,
             Unseen: siteThatNeverAsked,
-            Differing: siteWithOtherTimes,
+            Differing: siteWithOtherReservationTime,
             Record.Lessee,
             HasCopy: IsCloneAskingAt(now),
             Record.IsQuarantined ? [] : _candidates.GetOtherCandidates(site, now),
-            IsHolderIdle: Record.Holder == _idleSite);
+            IsHolderIdle: Record.Holder == _holderUnableToUseTicket);
     }
 
     private void ReleaseAt(Instant time)
@@ -151,8 +151,8 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         {
             // The silence period is the longest gap between the requests of a live lessee. A series of requests counts
             // once it has lasted for two such periods, and ends after a gap of one.
-            var countsFrom = now < _clonePeriod.Until ? _clonePeriod.From : now + request.Silence + request.Silence;
-            _clonePeriod = (countsFrom, now + request.Silence);
+            var countsFrom = now < _cloneWarningPeriod.Until ? _cloneWarningPeriod.From : now + request.Silence + request.Silence;
+            _cloneWarningPeriod = (countsFrom, now + request.Silence);
         }
     }
 
@@ -195,7 +195,7 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord stored)
         if (!IsHeldBy(site, request))
         {
             _lesseeLastHeardAt = now;
-            _clonePeriod = default;
+            _cloneWarningPeriod = default;
         }
         Record = Record with
         {

@@ -9,9 +9,9 @@ namespace Ocf.Resources;
 /// <param name="ownLessee">The lessee of this incarnation.</param>
 internal sealed class SiteLessees(ulong ownLessee)
 {
-    private const int MaxKnown = 256;
+    private const int MaxKnownLessees = 256;
 
-    private readonly List<ulong> _known = new([ownLessee]);
+    private readonly List<ulong> _knownLessees = new([ownLessee]);
     private ulong _current = ownLessee;
 
     /// <summary>
@@ -28,14 +28,14 @@ internal sealed class SiteLessees(ulong ownLessee)
     /// </summary>
     public ulong Predecessor { get; set; }
 
-    public bool Contains(ulong lessee) => lessee == _current || _known.Contains(lessee);
+    public bool Contains(ulong lessee) => lessee == _current || _knownLessees.Contains(lessee);
 
     /// <summary>Records a peer's lessee. When the list is full, the least recently seen one is dropped.</summary>
     public void Remember(ulong lessee)
     {
-        _known.Remove(lessee);
-        if (_known.Count == MaxKnown) _known.RemoveAt(0);
-        _known.Add(lessee);
+        _knownLessees.Remove(lessee);
+        if (_knownLessees.Count == MaxKnownLessees) _knownLessees.RemoveAt(0);
+        _knownLessees.Add(lessee);
     }
 
     /// <summary>Uses that lessee in this node's requests from now on. Zero, which means none, is ignored.</summary>

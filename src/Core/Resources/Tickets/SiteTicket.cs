@@ -68,7 +68,7 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     /// <summary>
     /// The nodes that have reported being idle in the current term. They will start nothing under an earlier lease.
     /// </summary>
-    public NodeSet DrainedNodes => _idleTermByNode
+    public NodeSet NodesIdleInCurrentTerm => _idleTermByNode
         .Where(each => each.Value == Client.Term)
         .Aggregate(NodeSet.Empty, (nodes, each) => nodes + new NodeId((byte)each.Key));
 
@@ -102,13 +102,13 @@ internal sealed class SiteTicket(string site, ArbitratedTicket ticket, Instant g
     /// Applies what a peer knows of the ticket. The peer's remaining lease counts from <paramref name="askedAt"/>, and
     /// is ignored if that is null.
     /// </summary>
-    public void OnPeerReport(NodeId from, SharedTicket shared, Instant? askedAt)
+    public void OnPeerReport(NodeId from, SharedTicket report, Instant? askedAt)
     {
-        Client.ApplyPeerReport(shared, askedAt);
-        Router.OnPeerReport(from, shared);
-        Handover.OnPeerReport(shared);
-        _inheritingPeers = shared.Inherits ? _inheritingPeers + from : _inheritingPeers - from;
-        if (shared.IsIdle) _idleTermByNode[from.Index] = shared.Term;
+        Client.ApplyPeerReport(report, askedAt);
+        Router.OnPeerReport(from, report);
+        Handover.OnPeerReport(report);
+        _inheritingPeers = report.Inherits ? _inheritingPeers + from : _inheritingPeers - from;
+        if (report.IsIdle) _idleTermByNode[from.Index] = report.Term;
         else _idleTermByNode.Remove(from.Index);
     }
 

@@ -52,17 +52,17 @@ internal sealed class TicketChange(string site, TicketClient client, ChangeTicke
         if (client.Answers.Count < client.Ticket.Majority)
             return Refuse($"no majority of the arbiters answers ({ResourceStatus.TruncateReason(client.Faults[0])})");
         // A holder counts only if it holds the ticket in the newest term. An empty name means no holder.
-        var holder = client.Answers.Any(each => each.Holder == client.Holder && each.HeldIn == client.NewestTerm)
+        var currentHolder = client.Answers.Any(each => each.Holder == client.Holder && each.HeldIn == client.NewestTerm)
             ? client.Holder
             : "";
-        var isInRequestedState = request.IsGrant ? holder == site : !client.Term.IsGrant;
+        var isInRequestedState = request.IsGrant ? currentHolder == site : !client.Term.IsGrant;
         if (client.Term == client.NewestTerm && isInRequestedState)
             return new OrderAnswered(OperatorOutcome.Done, Why: "", WasSoAlready: true);
 
         // A revocation needs no further check.
         if (!request.IsGrant) return null;
-        if (holder != "" && holder != site)
-            return Refuse($"the site '{holder}' holds it; first run: ocf ticket revoke {request.Ticket}");
+        if (currentHolder != "" && currentHolder != site)
+            return Refuse($"the site '{currentHolder}' holds it; first run: ocf ticket revoke {request.Ticket}");
         var isFirstGrant = client.NewestTerm == TicketTerm.None;
         if (!isFirstGrant || request.IsForced) return null;
         return FindConfigurationMismatch() is { } mismatch

@@ -60,11 +60,11 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     private TicketAction _lastAction;
 
     // The number of consecutive "vacant" rounds, in which a majority would have let this site acquire the ticket.
-    private int _vacantRounds;
+    private int _consecutiveVacantRounds;
 
     // Whether a reservation that has this site's name but no lessee was made by this cluster. An arbiter of release
     // 0.2.0 stores no lessee.
-    private bool _hasReserved;
+    private bool _ownsUnnamedReservation;
 
     // Whether this node has given up its lessee, after which it only queries.
     private bool _hasEndedLessee;
@@ -121,7 +121,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// <summary>
     /// The best of the sites that could run more of the resources than this one; null if there is none.
     /// </summary>
-    public string? Successor => Candidates
+    public string? BetterSite => Candidates
         .Where(each => each.Shortfall < Shortfall)
         .OrderBy(each => each.Shortfall)
         .Select(each => each.Site)
@@ -170,7 +170,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         // The bitwise complement gives a different id without needing new randomness.
         Lessees = new SiteLessees(~lessee);
         _round = null;
-        _hasReserved = false;
+        _ownsUnnamedReservation = false;
         _hasEndedLessee = true;
         return ended;
     }
@@ -185,13 +185,13 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// Adopts the term, lessee and lease that a peer has reported. Its remaining lease counts from
     /// <paramref name="askedAt"/>, a time before the peer measured it, and is ignored if no such time is known.
     /// </summary>
-    public void ApplyPeerReport(SharedTicket shared, Instant? askedAt)
+    public void ApplyPeerReport(SharedTicket report, Instant? askedAt)
     {
-        Term = Term.MaxWith(shared.Term);
-        NewestTerm = NewestTerm.MaxWith(shared.Term);
-        Lessees.Remember(shared.Lessee);
-        if (askedAt is { } start && shared.Remaining > TimeSpan.Zero)
-            ExtendLease(shared.LeaseTerm, start + shared.Remaining, shared.Lessee);
+        Term = Term.MaxWith(report.Term);
+        NewestTerm = NewestTerm.MaxWith(report.Term);
+        Lessees.Remember(report.Lessee);
+        if (askedAt is { } start && report.Remaining > TimeSpan.Zero)
+            ExtendLease(report.LeaseTerm, start + report.Remaining, report.Lessee);
     }
 
     /// <summary>
@@ -205,7 +205,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var action = ChooseAction(now, duty);
         var skipsWait = action != TicketAction.Query && _lastAction == TicketAction.Query;
         if (now < NextPoll && !skipsWait) return [];
-        ResumeLessee(now);
+        AdoptReservedLessee(now);
         var activeStance = IsInheriting ? TicketStance.Inherits : TicketStance.Wants;
         var stance = duty == TicketDuty.Watch ? TicketStance.Watches : activeStance;
         // An arbiter counts this lessee as silent after one and a half poll intervals without a request.
@@ -214,7 +214,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
             Ticket.Id, [.. Ticket.Sites.Order(StringComparer.Ordinal)], Ticket.Arbiters.Count, Ticket.ReservationTime,
             NewestTerm, action, action == TicketAction.Renew ? Lease.Term : Term, Lessees.Current, stance, maxSilence,
             Lessees.Predecessor, Shortfall);
-        _hasReserved |= action == TicketAction.Acquire;
+        _ownsUnnamedReservation |= action == TicketAction.Acquire;
 
         // A renewal counts only if it succeeds before the lease ends, because an arbiter that has lost its store
         // accepts any renewal, even of a lease that has expired.
@@ -270,9 +270,9 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         // If another site holds the ticket and this round has not extended the lease, drop the lease. Either it was
         // released, or a clock has stood still and the lease has lasted too long. Dropping it then limits the harm.
         if (IsHeldElsewhere && Lease.Until == round.PreviousLeaseEnd) Lease = (Lease.Term, default);
-        if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _hasReserved = false;
-        _vacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
-            ? Math.Min(_vacantRounds + 1, MaxVacantRounds)
+        if (now >= Lease.Until && IsMajority(each => each.Holder != site)) _ownsUnnamedReservation = false;
+        _consecutiveVacantRounds = IsMajority(each => MayAcquire(each) && each.Term == Term)
+            ? Math.Min(_consecutiveVacantRounds + 1, MaxVacantRounds)
             : 0;
     }
 
@@ -284,7 +284,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         if (answer.Holder != site) return false;
         if (answer.Lessee != 0) return Lessees.Contains(answer.Lessee);
         // The reservation names no lessee. It is ours if this site uses none, or has asked for the reservation itself.
-        return Lessees.Current == 0 || _hasReserved;
+        return Lessees.Current == 0 || _ownsUnnamedReservation;
     }
 
     /// <summary>
@@ -300,7 +300,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
     /// have acquired a lease under its own lessee, and ended before it shared that lease. While this node has a lease,
     /// it changes its lessee only if a majority names the other one.
     /// </summary>
-    private void ResumeLessee(Instant now)
+    private void AdoptReservedLessee(Instant now)
     {
         var largestGroup =
             Answers.Where(IsReservedForThisCluster).GroupBy(each => each.Lessee).MaxBy(each => each.Count());
@@ -322,7 +322,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         // The holder goes first, then the site that the term names, then the others in their configured order.
         var sitesInTurn = Ticket.Sites.OrderBy(each => each != Term.Site);
         var rank = Holder == site ? 0 : sitesInTurn.ToList().IndexOf(site);
-        if (Term.IsGrant && _vacantRounds > RoundsPerRank * rank && ShouldAcquire()) return TicketAction.Acquire;
+        if (Term.IsGrant && _consecutiveVacantRounds > RoundsPerRank * rank && ShouldAcquire()) return TicketAction.Acquire;
         // Release as long as any arbiter still has a reservation of this cluster from an earlier term.
         if (duty == TicketDuty.Release
             && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(Term)))
@@ -340,7 +340,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var isGrantedHere = Term.Site == site && !Term.IsHandover;
         // An operator's grant overrides the checks below only until the ticket has been held once in its term.
         if (isGrantedHere && !IsMajority(each => each.HeldIn == Term)) return true;
-        if (Shortfall >= TicketUse.Unusable || Successor is not null) return false;
+        if (Shortfall >= TicketUse.Unusable || BetterSite is not null) return false;
         // Leave the ticket to the target of a handover if that site is as good as this one.
         var isHandedToEqualSite = Term.IsHandover && Candidates.Contains(new CandidateSite(Term.Site, Shortfall));
         return !isHandedToEqualSite;
@@ -351,7 +351,7 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         var isLaterLease = Lease.Term.Precedes(term) || (Lease.Term == term && until > Lease.Until);
         if (!isLaterLease) return;
         Lease = (term, until);
-        _hasReserved = true;
+        _ownsUnnamedReservation = true;
         Lessees.Adopt(holdingLessee);
     }
 

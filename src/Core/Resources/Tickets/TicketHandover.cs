@@ -36,7 +36,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
     private static readonly TimeSpan StableServiceTime = TimeSpan.FromMinutes(10);
 
     // How well this site can run the ticket's resources, as last reported.
-    private TicketUse _use = new(client.Ticket.Id, Shortfall: 0);
+    private TicketUse _lastUse = new(client.Ticket.Id, Shortfall: 0);
 
     // The last term in which the service has run at this site for long enough to end a streak.
     private TicketTerm _stableServiceTerm = TicketTerm.None;
@@ -61,24 +61,24 @@ internal sealed class TicketHandover(string site, TicketClient client)
         // Warn if a granted ticket would be of no use here, or if this site holds it and cannot run all resources.
         // Missing names a resource that cannot run here.
         if (state == LeaseState.None && client.Term.IsGrant
-            && _use is { Shortfall: TicketUse.Unusable, Missing: not "" })
-            return NotUsableFinding.About(id, _use.Missing);
-        if (state != LeaseState.Held || !_use.MayMove) return null;
-        return HeldButUnusableFinding.About(id, _use.Missing, DescribeOutlook());
+            && _lastUse is { Shortfall: TicketUse.Unusable, Missing: not "" })
+            return NotUsableFinding.About(id, _lastUse.Missing);
+        if (state != LeaseState.Held || !_lastUse.MayMove) return null;
+        return HeldButUnusableFinding.About(id, _lastUse.Missing, DescribeOutlook());
     }
 
     private string DescribeOutlook()
     {
         if (Streak >= MaxStreak)
             return $"after {MaxStreak} handovers in vain it stays here until it is revoked and granted";
-        return client.Successor is { } successor
+        return client.BetterSite is { } successor
             ? $"if that lasts, it goes to {successor}"
             : "no other site is known to do better";
     }
 
-    public void OnPeerReport(SharedTicket shared)
+    public void OnPeerReport(SharedTicket report)
     {
-        if (shared.HasServed) _stableServiceTerm = _stableServiceTerm.MaxWith(shared.Term);
+        if (report.HasServed) _stableServiceTerm = _stableServiceTerm.MaxWith(report.Term);
     }
 
     /// <summary>
@@ -88,7 +88,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
     /// </summary>
     public void Advance(Instant now, TicketUse use, bool mayAct)
     {
-        _use = use;
+        _lastUse = use;
         client.Shortfall = use.Shortfall;
         var isHeld = client.GetLeaseStateAt(now) == LeaseState.Held;
         if (isHeld && use.IsServing) _servingSince ??= now;
@@ -99,7 +99,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
         var isSightingOutdated = _betterSiteSeen is { } seen && now - seen.Last > client.Ticket.Expire;
         if (!isHeld || use.IsServing || isSightingOutdated) _betterSiteSeen = null;
         var mayHandOver = isHeld && mayAct && use.MayMove && Streak < MaxStreak;
-        if (!mayHandOver || client.Successor is not { } successor) return;
+        if (!mayHandOver || client.BetterSite is not { } successor) return;
 
         // A short standby, or the election of a primary, is not worth a change of sites.
         var firstSeen = _betterSiteSeen?.First ?? now;
@@ -123,7 +123,7 @@ internal sealed class TicketHandover(string site, TicketClient client)
         if (state == LeaseState.Draining) return client.ReleasedTerm == client.Term || client.Holder == "";
         // A site that may only be restarting names itself. The arbiters then delay the release, so that its next
         // incarnation can take the reservation over.
-        if (client.Successor is { } successor) client.HandOver(mayBeRestart ? site : successor, Streak);
+        if (client.BetterSite is { } successor) client.HandOver(mayBeRestart ? site : successor, Streak);
         // Keep waiting while the new term is only proposed, and no majority of the arbiters has confirmed it.
         return client.NewestTerm == client.Term;
     }

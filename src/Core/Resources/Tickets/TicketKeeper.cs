@@ -52,7 +52,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private IReadOnlyList<string> _stoppedTicketIds = [];
 
     // How well this site can use each ticket; null if the manager does not report that.
-    private IReadOnlyList<TicketUse>? _uses;
+    private IReadOnlyList<TicketUse>? _ticketUses;
 
     // The tickets to hand over, and the start time, if a shutdown of the site has begun in this view; otherwise null.
     private (IReadOnlyList<string> Tickets, Instant Since)? _siteShutdown;
@@ -65,8 +65,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     private TicketLease[] _publishedLeases = [];
 
     // The peers that have answered in this view, and those that have answered in the current exchange.
-    private NodeSet _answeredInView;
-    private NodeSet _answeredInExchange;
+    private NodeSet _peersAnsweredInView;
+    private NodeSet _peersAnsweredInExchange;
 
     // For each ticket, the state that was last sent to the peers. A change begins a new exchange.
     private (TicketTerm Term, Instant Until, bool IsIdle, ulong Lessee, bool Inherits, int Unreached)[]
@@ -165,7 +165,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
                 OnTicketsIdle(idle, effects);
                 break;
             case TicketUsesChanged changed:
-                _uses = changed.Uses;
+                _ticketUses = changed.Uses;
                 break;
             case SiteClosing closing when closing.View == CurrentView:
                 _siteShutdown = (closing.Tickets, _now);
@@ -263,10 +263,10 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     {
         if (_quorumDecision?.View is not { Level: >= FeatureLevel.TicketLessees } view) return;
         if (!_tickets.TrueForAll(each => _stoppedTicketIds.Contains(each.Id))) return;
-        var others = cluster.AllNodes - self;
+        var otherNodes = cluster.AllNodes - self;
         var off = _absentNodes.Current.Off;
-        var areAllOthersOff = off.Contains(others);
-        if (!areAllOthersOff || MayAnyHaveLeaseWhileOff(others)) return;
+        var areAllOthersOff = off.Contains(otherNodes);
+        if (!areAllOthersOff || MayAnyHaveLeaseWhileOff(otherNodes)) return;
         var ended = _tickets
             .Where(each => _now < each.Client.Lease.Until)
             .Select(each => new EndedLessee(each.Id, each.Client.EndLessee()))
@@ -279,7 +279,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         var isNewView = decided.View.Id != _quorumDecision?.View.Id;
         _quorumDecision = decided;
         if (!isNewView) return;
-        _answeredInView = NodeSet.Empty;
+        _peersAnsweredInView = NodeSet.Empty;
         _lastSharedState = [];
         _siteShutdown = null;
         _hasCompletedShutdown = false;
@@ -329,8 +329,8 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
 
         if (askedAt is not null)
         {
-            _answeredInView += from;
-            _answeredInExchange += from;
+            _peersAnsweredInView += from;
+            _peersAnsweredInExchange += from;
         }
         // Only an opening has no echo. The answer to an opening is the second message, and the answer to that is last.
         if (!shared.IsLast)
@@ -396,7 +396,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         if (_quorumDecision is not null && !state.SequenceEqual(_lastSharedState))
         {
             _lastSharedState = [.. state];
-            _answeredInExchange = NodeSet.Empty;
+            _peersAnsweredInExchange = NodeSet.Empty;
             effects.Send(Peers, CreateSharedMessage(_quorumDecision.View.Id, echo: null, isLast: false));
         }
     }
@@ -405,7 +405,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     {
         // A new coordinator may lack a lease that a peer has, so it waits until all of them have answered.
         var leases = _tickets.Select(
-            each => each.GetLeaseAt(_now, awaitsPeers: IsCoordinator && !_answeredInView.Contains(Peers)));
+            each => each.GetLeaseAt(_now, awaitsPeers: IsCoordinator && !_peersAnsweredInView.Contains(Peers)));
         if (!leases.SequenceEqual(_publishedLeases))
         {
             _publishedLeases = [.. leases];
@@ -437,18 +437,18 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         var mayAct = IsCoordinator && _quorumDecision is { Quorate: true, View.Level: >= FeatureLevel.TicketHandovers };
 
         // While the site shuts down, hand the ticket over at once, and wait at most acquire-after for its release.
-        if (mayAct && _quorumDecision is { View: var view } && _siteShutdown is var (ids, since)
-            && ids.Contains(ticket.Id))
+        if (mayAct && _quorumDecision is { View: var view } && _siteShutdown is var (closingTicketIds, shutdownStart)
+            && closingTicketIds.Contains(ticket.Id))
         {
             var absent = cluster.AllNodes - view.Nodes;
             var mayRelease = !GetUndrainedNodes(ticket).Overlaps(absent) && !MayAnyHaveLeaseWhileOff(absent);
-            var hasWaitedLongEnough = _now - since >= ticket.Client.Ticket.AcquireAfter;
+            var hasWaitedLongEnough = _now - shutdownStart >= ticket.Client.Ticket.AcquireAfter;
             var mayBeRestart = cluster.MemberNodes.Count == 1;
             return hasWaitedLongEnough || ticket.Handover.TryHandOverForShutdown(_now, mayBeRestart, mayRelease);
         }
 
         // A ticket that the manager's report leaves out is unusable. Without any report, it counts as fully usable.
-        var use = _uses?.FirstOrDefault(each => each.Ticket == ticket.Id, new(ticket.Id, TicketUse.Unusable));
+        var use = _ticketUses?.FirstOrDefault(each => each.Ticket == ticket.Id, new(ticket.Id, TicketUse.Unusable));
         ticket.Handover.Advance(_now, use ?? new(ticket.Id, Shortfall: 0), mayAct);
         return true;
     }
@@ -465,15 +465,15 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
         // An isolated coordinator with a stalled disk keeps its view, so also require answers from a majority of the
         // members (scenario a-ticket-expires-without-quorum-or-disk).
         var members = view.Nodes & cluster.MemberNodes;
-        var responsiveMembers = (_answeredInExchange + self) & members;
+        var responsiveMembers = (_peersAnsweredInExchange + self) & members;
         if (2 * responsiveMembers.Count <= members.Count) return TicketDuty.Watch;
 
         // Keep renewing while a node that may run the resources is sure to stop them, because it is in the view or will
         // be fenced. Detached nodes are not fenced. If no such stop can be expected, the lease has to expire.
         var undrained = GetUndrainedNodes(ticket);
-        var isFencingDue = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
+        var willBeFenced = cluster.Properties is { FencingEnabled: true, StartupFencing: true }
             && !_detached.Contains(undrained);
-        if (undrained.Overlaps(view.Nodes) || isFencingDue) return TicketDuty.Keep;
+        if (undrained.Overlaps(view.Nodes) || willBeFenced) return TicketDuty.Keep;
         var isSafeToRelease = undrained.IsEmpty && !MayAnyHaveLeaseWhileOff(cluster.AllNodes - view.Nodes);
         return isSafeToRelease ? TicketDuty.Release : TicketDuty.Expire;
     }
@@ -491,7 +491,7 @@ internal sealed class TicketKeeper(NodeId self, ClusterConfiguration cluster)
     /// <summary>The nodes that may still run resources of the ticket, because they are neither idle nor off.</summary>
     private NodeSet GetUndrainedNodes(SiteTicket ticket)
     {
-        var nodes = cluster.AllNodes - ticket.DrainedNodes;
+        var nodes = cluster.AllNodes - ticket.NodesIdleInCurrentTerm;
         nodes -= _absentNodes.Current.Off;
         return _idleTicketIds.Contains(ticket.Id) ? nodes - self : nodes;
     }

@@ -15,14 +15,14 @@ internal sealed class TicketService : IArbiterService
     public const int MaxPerSite = 64;
 
     private readonly SortedDictionary<string, ServedTicket> _tickets = new(StringComparer.Ordinal);
-    private ulong _lastSlot;
+    private ulong _lastRecordKey;
 
     public void Start(Instant now, IReadOnlyList<Record> records)
     {
         foreach (var record in records.OfType<TicketRecord>())
         {
             _tickets[record.Ticket] = new ServedTicket(now, record);
-            _lastSlot = Math.Max(_lastSlot, record.Slot);
+            _lastRecordKey = Math.Max(_lastRecordKey, record.Slot);
         }
     }
 
@@ -30,25 +30,25 @@ internal sealed class TicketService : IArbiterService
     {
         if (request is not TicketRequest ticketRequest) return null;
         var site = caller.Cluster;
-        var existing = _tickets.GetValueOrDefault(ticketRequest.Ticket);
+        var knownTicket = _tickets.GetValueOrDefault(ticketRequest.Ticket);
         if (IsInvalid(ticketRequest)) return new TicketRefused("the request is invalid");
-        if (!ticketRequest.Sites.Contains(site) || existing?.Record.Sites.Contains(site) == false)
+        if (!ticketRequest.Sites.Contains(site) || knownTicket?.Record.Sites.Contains(site) == false)
             return new TicketRefused($"'{site}' is no site of the ticket with that name; choose another name");
-        if (existing is not null && existing.Matches(ticketRequest))
-            return existing.HandleRequest(now, site, ticketRequest, effects);
+        if (knownTicket is not null && knownTicket.Matches(ticketRequest))
+            return knownTicket.HandleRequest(now, site, ticketRequest, effects);
         // The request describes a new ticket, or a known one with other sites or arbiters. A known ticket may be
         // redefined only while it is unused, and only by a sender that has never seen it granted or revoked.
-        if (existing is not null && !(existing.IsUnused(now) && ticketRequest.Newest == TicketTerm.None))
+        if (knownTicket is not null && !(knownTicket.IsUnused(now) && ticketRequest.Newest == TicketTerm.None))
             return new TicketRefused("it has other 'sites', or another number of 'arbiters'; compare the files");
-        if (existing is null && _tickets.Values.Count(each => each.Record.Sites.Contains(site)) >= MaxPerSite)
+        if (knownTicket is null && _tickets.Values.Count(each => each.Record.Sites.Contains(site)) >= MaxPerSite)
             return new TicketRefused($"it has {MaxPerSite} tickets of '{site}'; remove and readmit that cluster");
 
-        if (existing is not null) Remove(existing.Record, effects);
+        if (knownTicket is not null) Remove(knownTicket.Record, effects);
         // A ticket that is new to this arbiter begins in quarantine, during which the arbiter only renews leases. The
         // arbiter may have lost its store, so a site may still have a lease.
-        _lastSlot++;
+        _lastRecordKey++;
         var record = new TicketRecord(
-            _lastSlot, ticketRequest.Ticket, ticketRequest.Sites, ticketRequest.Arbiters,
+            _lastRecordKey, ticketRequest.Ticket, ticketRequest.Sites, ticketRequest.Arbiters,
             Term: TicketTerm.None, Holder: "", HeldIn: TicketTerm.None, Reservation: TimeSpan.Zero,
             IsQuarantined: true);
         var ticket = new ServedTicket(now, record);

@@ -32,7 +32,7 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
     private long _graceGeneration;
 
     // The heartbeat checks since the last heartbeat.
-    private int _silentChecks;
+    private int _checksSinceHeartbeat;
 
     /// <summary>
     /// The instance number in the client's health reports (<see cref="HealthNoted.Instance"/>); null before the first.
@@ -65,7 +65,7 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
     {
         Invariant.That(generation > _graceGeneration);
         Array.Clear(_monitors);
-        _silentChecks = 0;
+        _checksSinceHeartbeat = 0;
         if (CheckInterval > TimeSpan.Zero) effects.After(CheckInterval, new NoReportDue(resourceNumber, generation));
         if (!hasStarted || resource.Watch.StartGrace == TimeSpan.Zero) return;
         _graceGeneration = generation;
@@ -78,7 +78,7 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
         Invariant.That(next.Id == resource.Id);
         resource = next;
         _monitors = new (uint, string?)[next.Watch.Monitors.Count + 1];
-        _silentChecks = 0;
+        _checksSinceHeartbeat = 0;
         if (!next.Watch.TakesReports) _reportedConcern = null;
     }
 
@@ -108,22 +108,22 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
 
     public void RecordHeartbeat(string? concern)
     {
-        _silentChecks = 0;
+        _checksSinceHeartbeat = 0;
         _reportedConcern = concern;
     }
 
     /// <summary>
     /// Records a heartbeat check. Returns true once, when the silence has become a failure. It counts checks rather
     /// than time, because a node that was paused has yet to read the heartbeats of that period.
-    /// <paramref name="isExcused"/> is true while the resource is not monitored, and the count then starts again.
+    /// <paramref name="isMonitoringSuspended"/> is true while the resource is not monitored, and the count then starts again.
     /// </summary>
-    public bool RecordHeartbeatCheck(NoReportDue timer, bool isExcused, Effects effects)
+    public bool RecordHeartbeatCheck(NoReportDue timer, bool isMonitoringSuspended, Effects effects)
     {
         Invariant.That(resource.Watch.TakesReports);
         effects.After(CheckInterval, timer);
         // The failure was already reported by an earlier check.
         if (IsSilentFor(resource.Watch.HeartbeatTimeout)) return false;
-        _silentChecks = isExcused || IsInGrace ? 0 : _silentChecks + 1;
+        _checksSinceHeartbeat = isMonitoringSuspended || IsInGrace ? 0 : _checksSinceHeartbeat + 1;
         return IsSilentFor(resource.Watch.HeartbeatTimeout);
     }
 
@@ -132,5 +132,5 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
     /// check is not counted, because it may have come right after a heartbeat.
     /// </summary>
     private bool IsSilentFor(TimeSpan duration) =>
-        duration > TimeSpan.Zero && (_silentChecks - 1) * CheckInterval.Ticks >= duration.Ticks;
+        duration > TimeSpan.Zero && (_checksSinceHeartbeat - 1) * CheckInterval.Ticks >= duration.Ticks;
 }

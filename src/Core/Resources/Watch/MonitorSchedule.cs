@@ -13,7 +13,7 @@ namespace Ocf.Resources;
 internal sealed class MonitorSchedule(Resource resource, NodeId self, int resourceNumber)
 {
     /// <summary>2^32 divided by the golden ratio, whose multiples spread evenly (Knuth, TAOCP 6.4).</summary>
-    private const uint GoldenRatio = 2654435769;
+    private const uint HashMultiplier = 2654435769;
 
     private static readonly TimeSpan ImmediateDelay = TimeSpan.FromMilliseconds(1);
 
@@ -25,7 +25,7 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int resour
     private uint _jitterCounter;
 
     /// <summary>The number of the monitor that runs, or ran last.</summary>
-    public int Current { get; private set; }
+    public int CurrentMonitor { get; private set; }
 
     public bool IsAnyDue => _dueMask != 0;
 
@@ -65,7 +65,7 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int resour
     public void Reconfigure(Resource next)
     {
         resource = next;
-        Current = 0;
+        CurrentMonitor = 0;
         _dueMask = 0;
     }
 
@@ -80,17 +80,17 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int resour
         Invariant.That(IsAnyDue);
         // Prefer the first due monitor after the current one, and otherwise wrap around. The shifted mask has all bits
         // above the current monitor's.
-        var dueAfterCurrent = _dueMask & (~1u << Current);
-        Current = BitOperations.TrailingZeroCount(dueAfterCurrent != 0 ? dueAfterCurrent : _dueMask);
-        _dueMask &= ~(1u << Current);
-        return this[Current];
+        var dueAfterCurrent = _dueMask & (~1u << CurrentMonitor);
+        CurrentMonitor = BitOperations.TrailingZeroCount(dueAfterCurrent != 0 ? dueAfterCurrent : _dueMask);
+        _dueMask &= ~(1u << CurrentMonitor);
+        return this[CurrentMonitor];
     }
 
     /// <summary>Schedules the next run of the current monitor, which has ended without a change of state.</summary>
     public void ScheduleNextRun(Effects effects)
     {
-        Invariant.That(Current <= resource.Watch.Monitors.Count);
-        if (this[Current].Interval > TimeSpan.Zero) SetTimer(Current, resource.Watch.Jitter, effects);
+        Invariant.That(CurrentMonitor <= resource.Watch.Monitors.Count);
+        if (this[CurrentMonitor].Interval > TimeSpan.Zero) SetTimer(CurrentMonitor, resource.Watch.Jitter, effects);
     }
 
     /// <summary>
@@ -101,7 +101,7 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int resour
         Invariant.That(maxJitter <= this[monitor].Interval);
         // The top 10 bits of a hash give a pseudo-random fraction of maxJitter, in 1024ths.
         _jitterCounter = unchecked(_jitterCounter + 1);
-        var hash = unchecked(((uint)resourceNumber + _jitterCounter * (uint)(self.Index + 1)) * GoldenRatio);
+        var hash = unchecked(((uint)resourceNumber + _jitterCounter * (uint)(self.Index + 1)) * HashMultiplier);
         var fractionIn1024ths = hash >> 22;
         var jitter = new TimeSpan(maxJitter.Ticks / 1024 * fractionIn1024ths);
         effects.After(this[monitor].Interval - jitter, new MonitorDue(resourceNumber, _generation, monitor));

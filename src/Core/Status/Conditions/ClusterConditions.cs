@@ -27,7 +27,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
 
     public ResourceConditions Resources { get; } = new(snapshot);
 
-    public NodeSet? Members => IsAuthoritative ? Details.View?.Nodes : null;
+    public NodeSet? Members => CanSpeakForCluster ? Details.View?.Nodes : null;
 
     /// <summary>The coordinator as a set of one node; empty if there is none, and null if that is unknown.</summary>
     public NodeSet? Coordinator
@@ -35,7 +35,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         get
         {
             if (Details is { IsQuorate: true, View: { } view }) return NodeSet.Of(view.Coordinator);
-            return IsAuthoritative ? NodeSet.Empty : null;
+            return CanSpeakForCluster ? NodeSet.Empty : null;
         }
     }
 
@@ -67,7 +67,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     /// Whether the answering node can speak for the cluster. It cannot if it lacks quorum while some node is unclean,
     /// because the lost nodes may then form the real cluster.
     /// </summary>
-    private bool IsAuthoritative =>
+    private bool CanSpeakForCluster =>
         Details.View is not null && (Details.IsQuorate || !snapshot.Status.Nodes.Any(each => each.IsUnclean));
 
     public NodeSet? GetMembersSeenBy(NodeId node) =>
@@ -78,10 +78,10 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
     public bool? IsQuorate(NodeId node)
     {
         if (GetNodeSummary(node) is { IsMember: true } or { IsPending: true }) return Details.IsQuorate;
-        return IsAuthoritative ? false : null;
+        return CanSpeakForCluster ? false : null;
     }
 
-    public bool? IsStandby(NodeId node) => IsAuthoritative ? GetNodeSummary(node).IsStandby : null;
+    public bool? IsStandby(NodeId node) => CanSpeakForCluster ? GetNodeSummary(node).IsStandby : null;
 
     /// <summary>
     /// Whether the node is fenced. A node that is fenced from the network keeps running, and does not know it.
@@ -97,7 +97,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             snapshot.Facts.HasFindings ? null : true,
         // The node has rejoined, and no device has unfenced it yet.
         var summary when snapshot.MayLackStorage(summary) => null,
-        _ => IsAuthoritative ? false : null,
+        _ => CanSpeakForCluster ? false : null,
     };
 
     /// <summary>Whether the node has access to its storage, from which a storage fence device can cut it off.</summary>

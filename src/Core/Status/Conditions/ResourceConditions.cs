@@ -23,10 +23,10 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         field ??= [.. Nodes.Where(snapshot.MayLackStorage).Select(node => node.Name)];
 
     public NodeBounds GetActiveNodes(int[] resources) =>
-        GetNodesWhere(node => AnyThreeValued(resources, resource => IsActive(resource, node)));
+        GetNodesWhere(node => IsTrueForAny(resources, resource => IsActive(resource, node)));
 
     public NodeBounds GetPromotedNodes(int[] resources) =>
-        GetNodesWhere(node => AnyThreeValued(resources, resource => IsPromoted(resource, node)));
+        GetNodesWhere(node => IsTrueForAny(resources, resource => IsPromoted(resource, node)));
 
     /// <summary>Whether all the resources are active on the same node, and on no other.</summary>
     public bool? AreRunning(int[] resources)
@@ -60,7 +60,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 
     private bool? IsActive(ResourceSummary resource, NodeSummary node)
     {
-        if (FindInstance(resource, node) is { } instance) return DoubtIfStorageLost(instance.IsActive, node);
+        if (FindInstance(resource, node) is { } instance) return MakeUnknownIfStorageLost(instance.IsActive, node);
         if (IsFullyReported(node)) return false;
         // The node has not reported. The resource is still known to be inactive there if it may run only once, and runs
         // elsewhere. Only an anonymous (not unique) clone may run on several nodes at once.
@@ -75,7 +75,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
         if (FindInstance(resource, node) is { } instance)
         {
-            if (instance.State == ResourceState.Promoted) return DoubtIfStorageLost(isActive: true, node);
+            if (instance.State == ResourceState.Promoted) return MakeUnknownIfStorageLost(isActive: true, node);
             var isCertainlyNotPromoted = instance.State == ResourceState.Started || instance.IsActive == false;
             return isCertainlyNotPromoted ? false : null;
         }
@@ -90,7 +90,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
     /// <summary>
     /// Turns "active" into unknown on a node that may have lost its storage, because an agent does not notice that.
     /// </summary>
-    private bool? DoubtIfStorageLost(bool? isActive, NodeSummary node) =>
+    private bool? MakeUnknownIfStorageLost(bool? isActive, NodeSummary node) =>
         isActive == true && NodesThatMayLackStorage.Contains(node.Name) ? null : isActive;
 
     /// <summary>
@@ -117,7 +117,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         resource.Instances.Where(each => each.Node == node.Name).Cast<InstanceSummary?>().FirstOrDefault();
 
     /// <summary>A three-valued "or": true if any answer is true, otherwise null if any is null.</summary>
-    private bool? AnyThreeValued(int[] resources, Func<ResourceSummary, bool?> predicate) =>
+    private bool? IsTrueForAny(int[] resources, Func<ResourceSummary, bool?> predicate) =>
         resources.Aggregate((bool?)false, (result, each) => result | predicate(Resources[each]));
 
     private NodeBounds GetNodesWhere(Func<NodeSummary, bool?> predicate)

@@ -21,20 +21,20 @@ internal static class Consequences
     /// given nodes hold, such as locks and leads.
     /// </summary>
     public static IEnumerable<Consequence> DescribeCommand(
-        DryRun run, Func<NodeSet, IEnumerable<string>> describeClientHoldings)
+        DryRun dryRun, Func<NodeSet, IEnumerable<string>> describeClientHoldings)
     {
-        var cluster = run.Before.Configuration;
-        var after = run.After;
-        var stopsAllNodes = (after.Members | run.Restarted | run.Fenced).IsEmpty;
-        if (!run.KeepsQuorum && !stopsAllNodes) yield return DescribeLostQuorum(cluster);
-        if (!run.Fenced.IsEmpty) yield return DescribeFencing(run.Fenced, cluster);
+        var cluster = dryRun.Before.Configuration;
+        var after = dryRun.After;
+        var stopsAllNodes = (after.Members | dryRun.Restarted | dryRun.Fenced).IsEmpty;
+        if (!dryRun.KeepsQuorum && !stopsAllNodes) yield return DescribeLostQuorum(cluster);
+        if (!dryRun.Fenced.IsEmpty) yield return DescribeFencing(dryRun.Fenced, cluster);
         // A node that was told to leave, or was newly locked, but is still a member at the end of the dry run.
-        var unableToLeave = (after.Leaving | (after.Locked - run.Before.Locked)) & after.Members;
+        var unableToLeave = (after.Leaving | (after.Locked - dryRun.Before.Locked)) & after.Members;
         if (!unableToLeave.IsEmpty) yield return DescribeUnableToLeave(unableToLeave, cluster);
-        foreach (var each in DescribeDetachedDlm(run)) yield return each;
+        foreach (var each in DescribeDetachedDlm(dryRun)) yield return each;
 
-        var stopped = FindResourcesLosingRole(run, (table, index) => table.RunningOn(index));
-        var demoted = FindResourcesLosingRole(run, (table, index) => table.In(index, ResourceState.Promoted))
+        var stopped = FindResourcesLosingRole(dryRun, (table, index) => table.RunningOn(index));
+        var demoted = FindResourcesLosingRole(dryRun, (table, index) => table.In(index, ResourceState.Promoted))
             .Except(stopped).ToList();
         if (stopped.Count > 0)
             yield return new(Consequence.Outage, $"run {FormatList(stopped)} on no node", IsHarmful: true);
@@ -43,21 +43,21 @@ internal static class Consequences
 
         // Without quorum, this site loses all tickets that it leases. With quorum, it may still hand over a ticket
         // whose resource stops. Both results are formatted lists, which are empty if there is no such ticket.
-        var heldTickets = GetLeasedTickets(run);
+        var heldTickets = GetLeasedTickets(dryRun);
         var ticketsWithOutage = from each in TicketBinding.ListAll(cluster)
             where stopped.Contains(each.Resource.Id) || demoted.Contains(each.Resource.Id)
             select each.Ticket;
-        var lostTickets = run.KeepsQuorum ? "" : FormatList(heldTickets);
-        var idleTickets = FormatList(heldTickets.Intersect(ticketsWithOutage));
+        var lostTickets = dryRun.KeepsQuorum ? "" : FormatList(heldTickets);
+        var ticketsLackingResource = FormatList(heldTickets.Intersect(ticketsWithOutage));
         if (lostTickets != "") yield return DescribeLostTickets(lostTickets);
-        else if (idleTickets != "")
+        else if (ticketsLackingResource != "")
             yield return new(
                 Consequence.Site,
-                $"lack a resource of the ticket {idleTickets}, and may hand that over",
+                $"lack a resource of the ticket {ticketsLackingResource}, and may hand that over",
                 IsHarmful: true);
 
         // Without quorum, the clients of all members are interrupted.
-        var departedNodes = run.Before.Members - (run.KeepsQuorum ? after.Members : NodeSet.Empty);
+        var departedNodes = dryRun.Before.Members - (dryRun.KeepsQuorum ? after.Members : NodeSet.Empty);
         if (!departedNodes.IsEmpty)
             yield return DescribeClientsInterrupted(departedNodes, cluster, describeClientHoldings(departedNodes));
     }
@@ -66,26 +66,26 @@ internal static class Consequences
     /// Lists the consequences of stopping the whole cluster. The loss of quorum and services is left out, because that
     /// is the purpose of the command.
     /// </summary>
-    public static IEnumerable<Consequence> DescribeClusterStop(DryRun run)
+    public static IEnumerable<Consequence> DescribeClusterStop(DryRun dryRun)
     {
-        var cluster = run.Before.Configuration;
+        var cluster = dryRun.Before.Configuration;
         // A failed stop blocks the whole command, so no other consequence applies.
-        var stuck = run.FailedStops.Select(each => $"{each.Id} on {cluster.NameOf(each.Node)}").ToList();
-        if (stuck.Count > 0)
+        var failedStops = dryRun.FailedStops.Select(each => $"{each.Id} on {cluster.NameOf(each.Node)}").ToList();
+        if (failedStops.Count > 0)
         {
             yield return new(
                 Consequence.Node,
-                $"wait, because a stop has failed; first run 'ocf resource cleanup' for {FormatList(stuck)}",
+                $"wait, because a stop has failed; first run 'ocf resource cleanup' for {FormatList(failedStops)}",
                 IsHarmful: true);
             yield break;
         }
 
-        var leftRunning = FormatList(run.LeftRunning.Select(each => $"{each.Resource} on {each.Node}"));
+        var leftRunning = FormatList(dryRun.LeftRunning.Select(each => $"{each.Resource} on {each.Node}"));
         if (leftRunning != "") yield return new(Consequence.Node, $"leave {leftRunning} running", IsHarmful: false);
-        foreach (var each in DescribeDetachedDlm(run)) yield return each;
-        if (!run.Fenced.IsEmpty) yield return DescribeFencing(run.Fenced, cluster);
-        if (!run.After.Members.IsEmpty) yield return DescribeUnableToLeave(run.After.Members, cluster);
-        var lostTickets = FormatList(GetLeasedTickets(run));
+        foreach (var each in DescribeDetachedDlm(dryRun)) yield return each;
+        if (!dryRun.Fenced.IsEmpty) yield return DescribeFencing(dryRun.Fenced, cluster);
+        if (!dryRun.After.Members.IsEmpty) yield return DescribeUnableToLeave(dryRun.After.Members, cluster);
+        var lostTickets = FormatList(GetLeasedTickets(dryRun));
         if (lostTickets != "") yield return DescribeLostTickets(lostTickets);
         yield return DescribeAllClientsInterrupted();
     }
@@ -108,11 +108,11 @@ internal static class Consequences
         yield return new("arming", text, IsHarmful: false);
 
         // If a node's daemon dies, only fencing can stop its resources when their ticket's lease expires.
-        var leased = disarms ? FormatList(TicketBinding.ListAll(next).Select(each => each.Ticket).Distinct()) : "";
-        if (leased != "")
+        var leasedTickets = disarms ? FormatList(TicketBinding.ListAll(next).Select(each => each.Ticket).Distinct()) : "";
+        if (leasedTickets != "")
             yield return new(
                 Consequence.Site,
-                $"leave the resources of the ticket {leased} running if a daemon dies, while another site may start "
+                $"leave the resources of the ticket {leasedTickets} running if a daemon dies, while another site may start "
                 + "them too",
                 IsHarmful: true);
     }
@@ -136,12 +136,12 @@ internal static class Consequences
     /// Warns if the run detaches a node that runs <c>dlm_controld</c>. That process exits when it loses its connection
     /// to the node, while the kernel keeps the locks.
     /// </summary>
-    private static IEnumerable<Consequence> DescribeDetachedDlm(DryRun run)
+    private static IEnumerable<Consequence> DescribeDetachedDlm(DryRun dryRun)
     {
-        var cluster = run.Before.Configuration;
+        var cluster = dryRun.Before.Configuration;
         var nodes = from dlm in cluster.Resources.Where(KernelDlm.IsController)
-            from step in run.LeftRunning
-            where step.Resource == dlm.Id && run.Detached.Select(cluster.NameOf).Contains(step.Node)
+            from step in dryRun.LeftRunning
+            where step.Resource == dlm.Id && dryRun.Detached.Select(cluster.NameOf).Contains(step.Node)
             select step.Node;
         var names = FormatList(nodes);
         if (names != "")
@@ -194,21 +194,21 @@ internal static class Consequences
     /// Returns the resources that should run, but lose their last instance in a role. <paramref name="getRoleNodes"/>
     /// returns the nodes on which a resource has that role.
     /// </summary>
-    private static List<string> FindResourcesLosingRole(DryRun run, Func<ResourceTable, int, NodeSet> getRoleNodes) =>
+    private static List<string> FindResourcesLosingRole(DryRun dryRun, Func<ResourceTable, int, NodeSet> getRoleNodes) =>
     [
-        .. from @group in run.Before.Configuration.Groups
-           where run.After.IsWanted[@group.Index]
-           from member in @group.Members.Take(run.After.GetEnabledMemberCount(@group))
-           let before = getRoleNodes(run.Before.Table, member.Index)
-           where !before.IsEmpty && getRoleNodes(run.After.Table, member.Index).IsEmpty
+        .. from @group in dryRun.Before.Configuration.Groups
+           where dryRun.After.IsWanted[@group.Index]
+           from member in @group.Members.Take(dryRun.After.GetEnabledMemberCount(@group))
+           let before = getRoleNodes(dryRun.Before.Table, member.Index)
+           where !before.IsEmpty && getRoleNodes(dryRun.After.Table, member.Index).IsEmpty
            // A resource on a node that detaches keeps running, unless the dry run has an action for it.
-           where !before.Overlaps(run.Detached) || run.Actions.Exists(each => each.Resource == member.Index)
+           where !before.Overlaps(dryRun.Detached) || dryRun.Actions.Exists(each => each.Resource == member.Index)
            select member.Id,
     ];
 
-    private static IEnumerable<string> GetLeasedTickets(DryRun run) =>
-        run.Before.Tickets.Select(each => each.Id)
-            .Where(id => run.Before.Configuration.FindArbitratedTicket(id) is not null);
+    private static IEnumerable<string> GetLeasedTickets(DryRun dryRun) =>
+        dryRun.Before.Tickets.Select(each => each.Id)
+            .Where(id => dryRun.Before.Configuration.FindArbitratedTicket(id) is not null);
 
     private static Consequence DescribeFencing(NodeSet nodes, ClusterConfiguration cluster) =>
         new("fencing", $"lose {FormatNodes(nodes, cluster)} to fencing", IsHarmful: true);

@@ -99,7 +99,7 @@ public sealed partial record PreviewCommand(
         if (subjects is [])
             return Previewed.CreateRefusal(CommandSubjectResolver.DescribeNotFound(kind, Subject, cluster));
         if (kind.IsSwitchover)
-            return CurrentSituation is { } known ? PreviewSwitchover(known, node) : Previewed.CreateParts(steps: null);
+            return CurrentSituation is { } currentSituation ? PreviewSwitchover(currentSituation, node) : Previewed.CreateParts(steps: null);
         if (CurrentSituation is not { } situation)
         {
             // A manager from a plug-in may still provide the steps, though not their consequences.
@@ -129,18 +129,18 @@ public sealed partial record PreviewCommand(
 
     private Previewed[] PreviewSwitchover(Situation situation, NodeId requestedNode)
     {
-        var check = new SwitchoverValidator(situation, Manager.Decisions, Action, Subject);
-        var node = Node == "" && Action == OperatorAction.Switchover ? check.ChooseCandidate() : requestedNode;
+        var validator = new SwitchoverValidator(situation, Manager.Decisions, Action, Subject);
+        var node = Node == "" && Action == OperatorAction.Switchover ? validator.ChooseCandidate() : requestedNode;
         var objection = (Manager as IPlanningManager)?.View.Current?.Level < FeatureLevel.Switchovers
             ? OperatorCommandForwarder.TooNewMessage
-            : check.WhyRefused(node);
+            : validator.WhyRefused(node);
         if (objection is not null)
             return [new Previewed(OperatorOutcome.Done, Why: "", Steps: []) { Objection = objection }];
-        var run = check.Simulate(node);
+        var run = validator.Simulate(node);
         return Previewed.CreateParts(
-            run.Steps, Consequences.DescribeCommand(run, DescribeClientHoldings).Concat(check.GetDataLoss(node))
-                .Concat(check.GetSlotLoss(node)),
-            check.IsAlreadyPrimary(node));
+            run.Steps, Consequences.DescribeCommand(run, DescribeClientHoldings).Concat(validator.GetDataLoss(node))
+                .Concat(validator.GetSlotLoss(node)),
+            validator.IsAlreadyPrimary(node));
     }
 
     /// <summary>Returns why the command would be refused unless it is forced; null if it would be accepted.</summary>
@@ -177,13 +177,13 @@ public sealed partial record PreviewLoss([Max(MemberTold.MaxName)] string Node) 
 {
     internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
     {
-        if (cluster.FindNode(Node) is not { } lost || lost == Host.Stack.Context.Self)
+        if (cluster.FindNode(Node) is not { } lostNode || lostNode == Host.Stack.Context.Self)
             return Previewed.CreateRefusal($"there is no other node '{Node}'");
         if (CurrentSituation is { } situation)
             return BuildAnswer(
-                DryRun.SimulateFencing(situation, lost), changesNothing: situation.KnownOff.Contains(lost));
+                DryRun.SimulateFencing(situation, lostNode), changesNothing: situation.KnownOff.Contains(lostNode));
         // A manager from a plug-in may still provide the steps, though not their consequences.
-        return Previewed.CreateParts(Manager.ForeseeLoss(lost)?.Select(step => PreviewStep.Of(step, cluster)));
+        return Previewed.CreateParts(Manager.ForeseeLoss(lostNode)?.Select(step => PreviewStep.Of(step, cluster)));
     }
 }
 
@@ -220,24 +220,24 @@ public sealed partial record PreviewAttribute(
         var needsConstraint = !isArbitrated && !revokesStoredTicket;
         if (needsConstraint && cluster.Tickets.All(each => each.Ticket != ticket))
             return Previewed.CreateRefusal($"no constraint of the cluster names the ticket '{ticket}'");
-        var next = Value is null
+        var nextState = Value is null
             ? null
             : new Scheduling.TicketState(ticket, Granted: true, Standby: Value != AttributeName.Granted);
-        var parts = PreviewLocally(ticket, next, cluster, changesNothing);
+        var parts = PreviewLocally(ticket, nextState, cluster, changesNothing);
         if (!isArbitrated) return parts;
         var ticketStatus = Host.Stack.Components.OfType<ITicketStates>().SelectMany(each => each.Tickets)
             .FirstOrDefault(each => each.Ticket == ticket, new TicketStatus(ticket, State: "", Holder: "", Detail: ""));
-        parts[0] = Consequences.AddTicketConsequences(parts[0], ticketStatus, next is not null, cluster.Name);
+        parts[0] = Consequences.AddTicketConsequences(parts[0], ticketStatus, nextState is not null, cluster.Name);
         return parts;
     }
 
     /// <summary>Previews what the new state of a ticket does at this site. A null state means revoked.</summary>
     private Previewed[] PreviewLocally(
-        string ticket, Scheduling.TicketState? next, ClusterConfiguration cluster, bool changesNothing)
+        string ticket, Scheduling.TicketState? nextState, ClusterConfiguration cluster, bool changesNothing)
     {
         if (CurrentSituation is { } situation)
         {
-            var run = DryRun.SimulateTicketChange(situation, ticket, next);
+            var run = DryRun.SimulateTicketChange(situation, ticket, nextState);
 
             // Outages are not listed, because stopping the ticket's resources is the purpose of the command.
             return Previewed.CreateParts(
@@ -248,7 +248,7 @@ public sealed partial record PreviewAttribute(
         }
 
         // A manager from a plug-in may still provide the steps, though not their consequences.
-        if (Manager.Foresee(ticket, next) is not var (fenced, steps)) return Previewed.CreateParts(steps: null);
+        if (Manager.Foresee(ticket, nextState) is not var (fenced, steps)) return Previewed.CreateParts(steps: null);
         var fencing = fenced.Select(node => new PreviewStep(PreviewStep.Fence, Resource: "", cluster.NameOf(node)));
         return Previewed.CreateParts(fencing.Concat(steps.Select(step => PreviewStep.Of(step, cluster))));
     }

@@ -97,10 +97,10 @@ internal sealed class HealthVerdict
         _details = snapshot.Details;
         _facts = snapshot.Facts;
         Resources = [.. _status.Resources.Select(new ResourceHealthEvaluator(_status, _facts).Evaluate)];
-        var derived = CheckNodes().Concat(CheckResources()).Concat(CheckDatabases()).Concat(CheckFencing())
+        var derivedFindings = CheckNodes().Concat(CheckResources()).Concat(CheckDatabases()).Concat(CheckFencing())
             .Concat(CheckForecast(forecast)).Select(AdjustForMaintenanceMode);
-        var reported = snapshot.Findings.Select(each => new HealthFinding(each));
-        Findings = [.. derived.Concat(reported).OrderByDescending(each => each.Level)];
+        var reportedFindings = snapshot.Findings.Select(each => new HealthFinding(each));
+        Findings = [.. derivedFindings.Concat(reportedFindings).OrderByDescending(each => each.Level)];
     }
 
     /// <summary>The verdict on each resource, in the order of the configuration.</summary>
@@ -153,17 +153,17 @@ internal sealed class HealthVerdict
     {
         // A "wait" says what the cluster is waiting for, with commands that end it. The cluster-wide wait is for quorum
         // or, if there is quorum, for fencing.
-        var remedies =
+        var clusterRemedies =
             _details.Waits.FirstOrDefault(each => each.Subject == WaitSummary.ClusterSubject)?.Remedies ?? [];
         if (_details.View is null) yield return new(NoCoordinator.Of(), $"{_details.Node} has not joined the cluster");
         else if (!_details.IsQuorate)
-            yield return new(NoQuorum.Of(), "another partition may have it") { Remedies = remedies };
+            yield return new(NoQuorum.Of(), "another partition may have it") { Remedies = clusterRemedies };
         foreach (var node in _status.Nodes)
         {
             if (node.Condition == NodeCondition.Unclean)
                 yield return new(NodeUnclean.Of(node.Name) with { Node = node.Name }, "lost, and not confirmed off")
                 {
-                    Remedies = _details.IsQuorate ? remedies : [],
+                    Remedies = _details.IsQuorate ? clusterRemedies : [],
                 };
             else if (node.Condition != NodeCondition.Online)
                 yield return new(DescribeNodeNotOnline(node) with { Node = node.Name });

@@ -95,11 +95,11 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
         if (!isRunning && HasInstanceIn(resource, ResourceState.Failed))
             return CreateFault(resource, Down.Of(resource.Id), "failed");
         // An instance is a struct, so a null node means that none was found.
-        if (resource.Instances.FirstOrDefault(each => IsInTransit(each.State)) is { Node: not null } busy)
-            return EvaluateBusy(resource, target, busy.State);
+        if (resource.Instances.FirstOrDefault(each => IsChangingOrMigrating(each.State)) is { Node: not null } busyInstance)
+            return EvaluateBusy(resource, target, busyInstance.State);
         return isRunning
             ? FindRoleFault(resource, target) ?? EvaluateRunning(resource, target)
-            : EvaluateIdle(resource, target);
+            : EvaluateNotRunning(resource, target);
     }
 
     /// <summary>Creates the verdict on a resource that has a problem.</summary>
@@ -110,7 +110,7 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     private static bool HasInstanceIn(ResourceSummary resource, ResourceState state) =>
         resource.Instances.Any(each => each.State == state);
 
-    private static bool IsInTransit(ResourceState state) => state.IsChanging() || state == ResourceState.Departed;
+    private static bool IsChangingOrMigrating(ResourceState state) => state.IsChanging() || state == ResourceState.Departed;
 
     /// <summary>
     /// Judges a resource that is changing state. A missing primary stays critical, because clients have none while
@@ -119,12 +119,12 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     private ResourceVerdict EvaluateBusy(ResourceSummary resource, ServiceTarget? target, ResourceState state)
     {
         var shouldStayStopped = target is { Instances: 0 } or { ToStart: not TicketLack.None };
-        if (!shouldStayStopped && FindPrimaryFault(resource, target) is { Level: HealthLevel.Critical } missing)
-            return missing;
+        if (!shouldStayStopped && FindPrimaryFault(resource, target) is { Level: HealthLevel.Critical } missingPrimary)
+            return missingPrimary;
         return CreateFault(resource, Busy.Of(state.ToString().ToLowerInvariant(), resource.Id));
     }
 
-    private ResourceVerdict EvaluateIdle(ResourceSummary resource, ServiceTarget? target)
+    private ResourceVerdict EvaluateNotRunning(ResourceSummary resource, ServiceTarget? target)
     {
         if (!_areReportsComplete || HasInstanceIn(resource, ResourceState.Unknown))
             return CreateFault(resource, Unknown.Of(resource.Id));

@@ -11,8 +11,8 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
 {
     // By group: whether a missing ticket keeps it from starting, and from being promoted. The values ascend: None,
     // Elsewhere (another site has the ticket), NotGranted. If several apply to a group, the highest one counts.
-    private readonly TicketLack[] _startMarks = new TicketLack[cluster.Groups.Count];
-    private readonly TicketLack[] _promotionMarks = new TicketLack[cluster.Groups.Count];
+    private readonly TicketLack[] _startLackByGroup = new TicketLack[cluster.Groups.Count];
+    private readonly TicketLack[] _promotionLackByGroup = new TicketLack[cluster.Groups.Count];
 
     /// <summary>
     /// Returns the ids that must be passed to <c>ocf resource enable</c> before the whole group may run.
@@ -29,8 +29,8 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
     /// Records which groups cannot start or be promoted because this site lacks a ticket. That includes the groups that
     /// depend on such a group through mandatory colocation or order constraints.
     /// </summary>
-    /// <param name="arbitrated">The ticket states that this node has received from the arbiters.</param>
-    public void MarkGroupsWithoutTicket(IReadOnlyList<TicketState> heldTickets, IReadOnlyList<TicketStatus> arbitrated)
+    /// <param name="arbitratedTickets">The ticket states that this node has received from the arbiters.</param>
+    public void FindGroupsLackingTicket(IReadOnlyList<TicketState> heldTickets, IReadOnlyList<TicketStatus> arbitratedTickets)
     {
         var hasChanged = false;
         foreach (var constraint in cluster.Tickets)
@@ -39,8 +39,8 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
 
             // A constraint on the promoted role still lets the resource start, unless its loss policy is to stop it.
             var blocksOnlyPromotion = constraint is { Role: Role.Promoted, LossPolicy: not "stop" };
-            hasChanged |= RaiseMark(
-                constraint.Resource, blocksOnlyPromotion, ClassifyMissingTicket(constraint.Ticket, arbitrated));
+            hasChanged |= RaiseTicketLack(
+                constraint.Resource, blocksOnlyPromotion, ClassifyMissingTicket(constraint.Ticket, arbitratedTickets));
         }
 
         // Propagate the lack of a ticket along the constraints until nothing changes any more.
@@ -48,16 +48,16 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
         {
             hasChanged = false;
             foreach (var constraint in cluster.Colocations.Where(constraint => constraint.Score >= Score.Infinity))
-                hasChanged |= RaiseMark(
+                hasChanged |= RaiseTicketLack(
                     constraint.Dependent, constraint.DependentRole == Role.Promoted,
-                    GetMark(constraint.Primary, constraint.PrimaryRole == Role.Promoted));
+                    GetTicketLack(constraint.Primary, constraint.PrimaryRole == Role.Promoted));
             foreach (var constraint in cluster.Orders)
                 if (constraint is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote" }
                     and { ThenAction: "start" or "promote" })
-                    hasChanged |= RaiseMark(
+                    hasChanged |= RaiseTicketLack(
                         constraint.Then, constraint.ThenAction == "promote",
                         // Any one of several first resources is enough, so the lowest of their values counts.
-                        constraint.Firsts.Min(first => GetMark(first, constraint.FirstAction == "promote")));
+                        constraint.Firsts.Min(first => GetTicketLack(first, constraint.FirstAction == "promote")));
         }
     }
 
@@ -70,23 +70,23 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
     /// </param>
     public IEnumerable<ServiceTarget> ListTargets(ClusterSchedule? schedule) =>
         from each in cluster.Groups
-        where each.CloneOptions is not null || each.IsPromotable || _startMarks[each.Index] != TicketLack.None
+        where each.CloneOptions is not null || each.IsPromotable || _startLackByGroup[each.Index] != TicketLack.None
         select CreateTarget(each, schedule);
 
     private ServiceTarget CreateTarget(ResourceGroup group, ClusterSchedule? schedule)
     {
         // Count the nodes that neither the configuration, nor a colocation or a rule forbids.
-        var allowed = cluster.AllNodes.Where(node => schedule?.GetBanReasonIfAvailable(group, node)
+        var allowedNodes = cluster.AllNodes.Where(node => schedule?.GetBanReasonIfAvailable(group, node)
             is not ({ IsConfigured: true } or { Kind: ReasonKind.Colocation or ReasonKind.Rule }));
-        var instances = Math.Min(group.CloneOptions?.Max ?? 1, Math.Max(1, allowed.Count));
+        var instances = Math.Min(group.CloneOptions?.Max ?? 1, Math.Max(1, allowedNodes.Count));
         var needsPrimary = group is { IsPromotable: true, StaysUnpromoted: false };
         var promoted = needsPrimary ? group.CloneOptions?.PromotedMax ?? 1 : 0;
-        return new ServiceTarget(group.Id, instances, promoted, _startMarks[group.Index], _promotionMarks[group.Index]);
+        return new ServiceTarget(group.Id, instances, promoted, _startLackByGroup[group.Index], _promotionLackByGroup[group.Index]);
     }
 
     /// <summary>Classifies a ticket that this site does not hold, by what the arbiters have reported.</summary>
-    private static TicketLack ClassifyMissingTicket(string ticket, IReadOnlyList<TicketStatus> arbitrated) =>
-        arbitrated.FirstOrDefault(each => each.Ticket == ticket)?.State switch
+    private static TicketLack ClassifyMissingTicket(string ticket, IReadOnlyList<TicketStatus> arbitratedTickets) =>
+        arbitratedTickets.FirstOrDefault(each => each.Ticket == ticket)?.State switch
         {
             TicketStatus.Elsewhere => TicketLack.Elsewhere,
             // Null means that the ticket is not arbitrated, so only an operator can grant it.
@@ -95,21 +95,21 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
         };
 
     /// <summary>Returns the ticket lack of the resource's group, for a role; <c>None</c> for an unknown id.</summary>
-    private TicketLack GetMark(string id, bool isPromoted) =>
-        (isPromoted ? _promotionMarks : _startMarks).ElementAtOrDefault(cluster.FindGroupWith(id));
+    private TicketLack GetTicketLack(string id, bool isPromoted) =>
+        (isPromoted ? _promotionLackByGroup : _startLackByGroup).ElementAtOrDefault(cluster.FindGroupWith(id));
 
     /// <summary>
     /// Records that a missing ticket blocks the group that contains the resource, unless it has a higher value already.
     /// A group that cannot start cannot be promoted either.
     /// </summary>
     /// <returns>Whether the recorded value has changed.</returns>
-    private bool RaiseMark(string id, bool isPromotedOnly, TicketLack lack)
+    private bool RaiseTicketLack(string id, bool isPromotedOnly, TicketLack lack)
     {
-        if (lack <= GetMark(id, isPromotedOnly)) return false;
-        var group = cluster.FindGroupWith(id);
-        if (group < 0) return false;
-        if (!isPromotedOnly) _startMarks[group] = lack;
-        if (lack > _promotionMarks[group]) _promotionMarks[group] = lack;
+        if (lack <= GetTicketLack(id, isPromotedOnly)) return false;
+        var groupIndex = cluster.FindGroupWith(id);
+        if (groupIndex < 0) return false;
+        if (!isPromotedOnly) _startLackByGroup[groupIndex] = lack;
+        if (lack > _promotionLackByGroup[groupIndex]) _promotionLackByGroup[groupIndex] = lack;
         return true;
     }
 }

@@ -23,10 +23,10 @@ internal sealed class CommandEffectCheck
 
     public CommandEffectCheck(StatusTold status, OrderGiven command)
     {
-        var name = command.Node == "" ? status.Details?.Node : command.Node;
+        var nodeName = command.Node == "" ? status.Details?.Node : command.Node;
         _status = status;
         _action = command.Action;
-        _node = status.Nodes.FirstOrDefault(each => NodeName.Same(each.Name, name));
+        _node = status.Nodes.FirstOrDefault(each => NodeName.Same(each.Name, nodeName));
         // The subject is the resource or group that the command names. A command without one is about a node. If that
         // node is in standby, the command affects the resources that may still be on it.
         _affectedResources =
@@ -48,9 +48,9 @@ internal sealed class CommandEffectCheck
     /// Describes what is not as the command intended, or is null. May be set even if <see cref="HasTakenEffect"/> is
     /// true.
     /// </summary>
-    public string? Shortfall => _action == OperatorAction.Lock
-        ? Obstacle ?? UnchangedStateReason ?? StillActiveReason
-        : UnchangedStateReason ?? Obstacle ?? UnmanagedReason ?? StillActiveReason;
+    public string? UnmetEffectReason => _action == OperatorAction.Lock
+        ? FirstObstacle ?? UnchangedStateReason ?? StillActiveReason
+        : UnchangedStateReason ?? FirstObstacle ?? UnmanagedReason ?? StillActiveReason;
 
     /// <summary>
     /// Whether the effect of this action must be checked in the status. For other actions the coordinator's answer is
@@ -64,7 +64,7 @@ internal sealed class CommandEffectCheck
     /// The first obstacle of an affected resource, which is the status's reason why it is not in the requested state;
     /// null if there is none.
     /// </summary>
-    private string? Obstacle => Array.Find(_affectedResources, each => each.Obstacle != "")?.Obstacle;
+    private string? FirstObstacle => Array.Find(_affectedResources, each => each.Obstacle != "")?.Obstacle;
 
     /// <summary>Describes the first resource that ignores the command because it is unmanaged; else null.</summary>
     private string? UnmanagedReason => Array.Find(_affectedResources, IsSkippedAsUnmanaged) is { } unmanaged
@@ -101,14 +101,14 @@ internal sealed class CommandEffectCheck
 
     /// <summary>Whether a resource that the command should start runs nowhere, for a known reason.</summary>
     private bool IsStartBlocked => _action is OperatorAction.Enable or OperatorAction.Restart
-        && (Obstacle ?? UnmanagedReason) is not null
+        && (FirstObstacle ?? UnmanagedReason) is not null
         && Array.Exists(_affectedResources, each => !each.IsDisabled && !each.RunsOn.Any());
 
     /// <summary>
     /// Whether a disabled group may not have stopped. Such a group has an obstacle only while it may still run, for
     /// example on a lost node.
     /// </summary>
-    private bool IsStopBlocked => _action == OperatorAction.Disable && Obstacle is not null
+    private bool IsStopBlocked => _action == OperatorAction.Disable && FirstObstacle is not null
         && _status.Resources.Where(each => each.Group == _affectedResources[0].Group).All(each => each.IsDisabled);
 
     private bool IsSkippedAsUnmanaged(ResourceSummary resource) => _action switch

@@ -76,7 +76,7 @@ public sealed partial record StatusTold(
     /// Describes how the status differs from what a finished command intended. For example, the command's resource
     /// cannot start, or a resource is still on a node in standby. Returns null if there is no difference.
     /// </summary>
-    public string? ShortfallOf(OrderGiven command) => new CommandEffectCheck(this, command).Shortfall;
+    public string? ShortfallOf(OrderGiven command) => new CommandEffectCheck(this, command).UnmetEffectReason;
 
     /// <summary>Splits the status into parts that each fit in one frame.</summary>
     internal IReadOnlyList<StatusTold> Split() =>

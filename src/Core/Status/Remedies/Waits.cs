@@ -14,18 +14,18 @@ namespace Ocf.Resources;
 /// describes each remedy. <c>IRecoveryCheck</c> supplies what only the recovery component knows.
 /// </remarks>
 /// <param name="members">The members of the view, and the remote nodes.</param>
-/// <param name="givenUp">
+/// <param name="declaredLostNodes">
 /// The nodes that a recovery of the cluster has given up (<see cref="RecoveryReadiness.DeclaredLost"/>).
 /// </param>
-/// <param name="recoveryNodes">The members that would accept <c>ocf cluster recover</c> now.</param>
+/// <param name="nodesAcceptingRecovery">The members that would accept <c>ocf cluster recover</c> now.</param>
 internal sealed class Waits(
-    ClusterConfiguration cluster, NodeId self, NodeSet members, NodeSet givenUp, OperatorState decisions,
-    NodeSet recoveryNodes)
+    ClusterConfiguration cluster, NodeId self, NodeSet members, NodeSet declaredLostNodes, OperatorState decisions,
+    NodeSet nodesAcceptingRecovery)
 {
     private const string ClusterSubject = WaitSummary.ClusterSubject;
 
     // The lost nodes that recovery waits for.
-    private NodeSet _unclean;
+    private NodeSet _nodesAwaitingFencing;
 
     /// <summary>
     /// The next step towards ending maintenance mode. In that mode a lost node is not fenced automatically. Until it is
@@ -37,7 +37,7 @@ internal sealed class Waits(
         get
         {
             var needsFencingFirst = PairRules.SurvivorCommitsAlone(cluster) || cluster.Properties.IsFencingDisarmed;
-            var lost = _unclean - members;
+            var lost = _nodesAwaitingFencing - members;
             if (needsFencingFirst && !lost.IsEmpty) return AdviseFence(lost.Lowest);
             if (cluster.Properties.IsFencingDisarmed) return new(AdviceKind.Arm);
             return new(AdviceKind.Edit, "property set maintenance-mode=false");
@@ -62,9 +62,9 @@ internal sealed class Waits(
     {
         get
         {
-            if (recoveryNodes.IsEmpty) return [];
-            if (recoveryNodes.Contains(self)) return [RecoveryAdvice];
-            var condition = $"on {cluster.NameOf(recoveryNodes.Lowest)}, {RecoveryAdvice.Condition}";
+            if (nodesAcceptingRecovery.IsEmpty) return [];
+            if (nodesAcceptingRecovery.Contains(self)) return [RecoveryAdvice];
+            var condition = $"on {cluster.NameOf(nodesAcceptingRecovery.Lowest)}, {RecoveryAdvice.Condition}";
             return [RecoveryAdvice with { Condition = condition }];
         }
     }
@@ -79,16 +79,16 @@ internal sealed class Waits(
     /// </summary>
     public AdvisedWait DescribeQuorumWait(NodeSet knownOff, bool waitsForAll)
     {
-        var hasVotes = default(QuorumForecast).WouldHaveQuorum(cluster, members);
+        var hasEnoughVotes = default(QuorumForecast).WouldHaveQuorum(cluster, members);
         var unconfirmed = AbsentNodes - knownOff;
-        Advice[] alternatives = waitsForAll && hasVotes && !unconfirmed.IsEmpty
+        Advice[] alternatives = waitsForAll && hasEnoughVotes && !unconfirmed.IsEmpty
             ? unconfirmed.Select(AdviseConfirmWithLoss)
             : AcceptedRecoveryAdvice;
         // Do not ask for the nodes that a recovery has given up, unless no other node is absent.
-        var needed = givenUp.Contains(AbsentNodes) ? AbsentNodes : AbsentNodes - givenUp;
+        var needed = declaredLostNodes.Contains(AbsentNodes) ? AbsentNodes : AbsentNodes - declaredLostNodes;
         // Use at most half of the list, so that there is room for the other remedies.
-        var starts = needed.Select(AdviseStart).Take(WaitSummary.MaxRemedies / 2);
-        return CreateWait(ClusterSubject, $"no quorum without {FormatNames(needed)}", starts.Concat(alternatives));
+        var startAdvice = needed.Select(AdviseStart).Take(WaitSummary.MaxRemedies / 2);
+        return CreateWait(ClusterSubject, $"no quorum without {FormatNames(needed)}", startAdvice.Concat(alternatives));
     }
 
     /// <summary>Lists the waits of a quorate partition in which every member has reported.</summary>
@@ -96,22 +96,22 @@ internal sealed class Waits(
     public IEnumerable<AdvisedWait> FindWaits(
         Situation situation, ClusterOverview overview, Func<IReadOnlyList<FenceLine>> fenceHistory)
     {
-        var fencing = FencingNeed.FindLosses(situation);
+        var losses = FencingNeed.FindLosses(situation);
 
         // Spared nodes are lost but will not be fenced, because they have detached.
-        _unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff - fencing.Spared : NodeSet.Empty;
-        if (!_unclean.IsEmpty) yield return DescribeFencingWait(fenceHistory());
+        _nodesAwaitingFencing = cluster.Properties.FencingEnabled ? losses.NotKnownOff - losses.Spared : NodeSet.Empty;
+        if (!_nodesAwaitingFencing.IsEmpty) yield return DescribeFencingWait(fenceHistory());
         foreach (var group in cluster.Groups)
         {
             var obstacle = overview.GetObstacle(group);
             // The cluster-wide wait already covers all resources that a lost node blocks.
             if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
-                && _unclean.Contains(obstacle.Nodes)) continue;
+                && _nodesAwaitingFencing.Contains(obstacle.Nodes)) continue;
             // A promotable clone lacks its primary if no member has one, and every detached node that is spared from
             // fencing is known to have stopped the group. Any other detached node may still run the primary.
             var lacksPrimary = group is { CloneOptions.IsPromotable: true, StaysUnpromoted: false }
                 && situation.HomesOf(group).IsEmpty
-                && situation.Detached.GetNodesWithAllStopped(group.Members).Contains(fencing.Spared);
+                && situation.Detached.GetNodesWithAllStopped(group.Members).Contains(losses.Spared);
             // While a database's election is stuck, one promotion follows another, so the group only seems to be busy.
             var seemsBusy = lacksPrimary && obstacle.Kind == ObstacleKind.WaitsForAction;
             if (seemsBusy && FindStuckElection(group, situation) is { } election)
@@ -135,14 +135,14 @@ internal sealed class Waits(
     /// <summary>Describes the cluster-wide wait for the fencing of the unclean nodes.</summary>
     private AdvisedWait DescribeFencingWait(IReadOnlyList<FenceLine> fenceHistory)
     {
-        var reason = $"recovery needs the fencing of {FormatNames(_unclean)}";
-        var failed = _unclean.Select(node => fenceHistory.LastOrDefault(line => line.Target == cluster.NameOf(node)))
+        var reason = $"recovery needs the fencing of {FormatNames(_nodesAwaitingFencing)}";
+        var failedFencing = _nodesAwaitingFencing.Select(node => fenceHistory.LastOrDefault(line => line.Target == cluster.NameOf(node)))
             .FirstOrDefault(line => line is { Outcome: not FenceLine.Confirmed });
-        if (failed is null) return CreateWait(ClusterSubject, reason, ListFencingRemedies(_unclean));
+        if (failedFencing is null) return CreateWait(ClusterSubject, reason, ListFencingRemedies(_nodesAwaitingFencing));
         var repair = AdviseInquiry("to see why, and then repair the device", "ocf fence history");
         return CreateWait(
-            ClusterSubject, $"{reason}, and the last attempt to fence {failed.Target} has failed",
-            ListFencingRemedies(_unclean).Append(repair));
+            ClusterSubject, $"{reason}, and the last attempt to fence {failedFencing.Target} has failed",
+            ListFencingRemedies(_nodesAwaitingFencing).Append(repair));
     }
 
     private static AdvisedWait CreateWait(string subject, string reason, IEnumerable<Advice> remedies) =>
@@ -156,7 +156,7 @@ internal sealed class Waits(
         var nodeNames = FormatNames(obstacle.Nodes);
         var refresh = AdviseCommand(OperatorAction.Refresh, id);
         // For a resource that runs twice: all of its nodes but the first.
-        var surplus = obstacle.Nodes.IsEmpty ? NodeSet.Empty : obstacle.Nodes - obstacle.Nodes.Lowest;
+        var surplusNodes = obstacle.Nodes.IsEmpty ? NodeSet.Empty : obstacle.Nodes - obstacle.Nodes.Lowest;
         return obstacle.Kind switch
         {
             // Without an obstacle, the group deviates only from an operator's move.
@@ -176,7 +176,7 @@ internal sealed class Waits(
                     StopByHand = obstacle.Nodes }],
             ObstacleKind.RanTwice => [AdviseCleanup(id) with { Condition = "after checking its data" }],
             ObstacleKind.RunsTwice =>
-                [refresh with { Condition = "after stopping all but one by hand", StopByHand = surplus }],
+                [refresh with { Condition = "after stopping all but one by hand", StopByHand = surplusNodes }],
             ObstacleKind.ShutdownLock =>
                 [.. obstacle.Nodes.Select(AdviseStart), refresh with { Condition = "to run it elsewhere" }],
             ObstacleKind.Detached => [.. obstacle.Nodes.Select(AdviseStart), .. obstacle.Nodes.Select(AdviseConfirm)],
@@ -207,22 +207,22 @@ internal sealed class Waits(
         if (DatabaseCopies.Create(group, situation) is not { } copies) return null;
         if (FindProcedureWait(group, situation, copies) is { } procedure) return procedure;
         // The election obstacle is null if the database can elect a primary by itself.
-        if (new ForcedPromotion(cluster, copies) is not { ElectionObstacle: { } why } forced) return null;
+        if (new ForcedPromotion(cluster, copies) is not { ElectionObstacle: { } why } forcedPromotion) return null;
         // An agent that runs without its data may just be looking in the wrong place, and a forced promotion would
         // discard that data.
-        var nodesWithoutData = forced.MissingNodes & members & situation.Table.RunningOn(group.Members[0].Index);
+        var nodesWithoutData = forcedPromotion.MissingNodes & members & situation.Table.RunningOn(group.Members[0].Index);
         var restartAdvice = AdviseCommand(OperatorAction.Restart, group.Id) with
         {
             Condition =
                 $"after mounting or moving back the data of {FormatNames(nodesWithoutData)}, or undoing a "
                 + $"change of 'pgdata'",
         };
-        var nodeRemedies = (forced.MissingNodes & cluster.AllNodes)
+        var nodeRemedies = (forcedPromotion.MissingNodes & cluster.AllNodes)
             .Select(
                 node => nodesWithoutData.Contains(node) ? [restartAdvice] : ListNodeRemedies(group, node, situation));
         var forcedPromotions =
-            forced.Candidates.Select(node => AdviseCommand(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
-                with { Condition = $"only to {forced.DescribeLoss(node)}" });
+            forcedPromotion.Candidates.Select(node => AdviseCommand(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
+                with { Condition = $"only to {forcedPromotion.DescribeLoss(node)}" });
         Advice[] restore = copies.Settings.HasBackups && !nodesWithoutData.IsEmpty
             ? [AdviseInquiry("if no copy has the data any more", $"ocf database restore {group.Id} latest")]
             : [];
@@ -284,8 +284,8 @@ internal sealed class Waits(
         // The survivor of a two-node cluster without fencing commits no promotion score until its peer is back or is
         // confirmed off (scenario `the-last-node-of-an-unfenced-pair-promotes-after-a-confirmation`).
         if (PairRules.SurvivorCommitsAlone(cluster) && !cluster.Properties.FencingEnabled
-            && AbsentNodes - situation.KnownOff is { IsEmpty: false } peer)
-            return ListFencingRemedies(peer).Concat(ListPlacementRemedies(group, situation, plan));
+            && AbsentNodes - situation.KnownOff is { IsEmpty: false } unconfirmedPeer)
+            return ListFencingRemedies(unconfirmedPeer).Concat(ListPlacementRemedies(group, situation, plan));
         if (DatabaseCopies.Create(group, situation) is not null)
             return ListPlacementRemedies(group, situation, plan).Append(AdviseWhyCommand(group.Id));
         var score = AdviseInquiry(
@@ -363,7 +363,7 @@ internal sealed class Waits(
 
     private Advice AdviseStart(NodeId node) => new(AdviceKind.Start, Nodes: cluster.NameOf(node))
     {
-        Condition = givenUp.Contains(node)
+        Condition = declaredLostNodes.Contains(node)
             ? $"on the replacement of {cluster.NameOf(node)}, with no data directory from before the recovery"
             : $"on {cluster.NameOf(node)}",
     };

@@ -24,9 +24,9 @@ internal static class MountBeforePromotion
         var mounts =
             from mount in model.Primitives
             where mount.Type == "Filesystem"
-            let possible = candidates.FindFor(mount)
-            where possible.Length > 0
-            select (Mount: mount, Disks: possible);
+            let candidateDisks = candidates.FindFor(mount)
+            where candidateDisks.Length > 0
+            select (Mount: mount, Disks: candidateDisks);
 
         // For each mount, ask whether its start waits for the promotion of its disks.
         var results = model.PlannedOrder.CheckWaits(mounts, each => new(each.Disks, "promote", each.Mount, "start"));
@@ -38,7 +38,7 @@ internal static class MountBeforePromotion
     /// </summary>
     private static Mistake Describe(ModelResource mount, ModelResource[] disks)
     {
-        var isCertain = DeviceOf(mount).StartsWith(DrbdDevicePrefix, StringComparison.Ordinal);
+        var isCertain = GetDevice(mount).StartsWith(DrbdDevicePrefix, StringComparison.Ordinal);
         var disk = disks[0].Outermost;
         var mountUnit = mount.Outermost;
         var subject = disks.Length == 1 ? $"'{disks[0].Id}'" : "its DRBD";
@@ -54,7 +54,7 @@ internal static class MountBeforePromotion
             + $"'constraints'");
     }
 
-    private static string DeviceOf(ModelResource mount) => mount.Parameter("device") ?? "";
+    private static string GetDevice(ModelResource mount) => mount.Parameter("device") ?? "";
 
     /// <summary>
     /// Infers from the constraints which DRBD resource holds a device, because only DRBD's own configuration has that
@@ -67,7 +67,7 @@ internal static class MountBeforePromotion
             BuildIndex(disks.Select(disk => (disk.Parameter("drbd_resource") ?? "", disk)));
 
         /// <summary>The DRBD resources that each outermost resource is directly colocated with.</summary>
-        private readonly Dictionary<ModelResource, ModelResource[]> _byDependent = BuildIndex(
+        private readonly Dictionary<ModelResource, ModelResource[]> _byColocatedResource = BuildIndex(
             from link in model.Colocations
             where link.Score > 0
             from primary in link.Primaries
@@ -81,24 +81,24 @@ internal static class MountBeforePromotion
         /// </summary>
         private readonly Dictionary<int, ModelResource[]> _bySharedNode = BuildIndex(
             from disk in disks
-            let node = model.SharedNodes.KeyOf(disk, Role.Promoted)
-            where node is not null
-            select (node.Value, disk));
+            let sharedNodeKey = model.SharedNodes.KeyOf(disk, Role.Promoted)
+            where sharedNodeKey is not null
+            select (sharedNodeKey.Value, disk));
 
         /// <summary>
         /// Returns the DRBD resources that may hold the mount's device; none if it does not seem to be on DRBD.
         /// </summary>
         public ModelResource[] FindFor(ModelResource mount)
         {
-            var device = DeviceOf(mount);
+            var device = GetDevice(mount);
             // Use the strongest evidence there is: the name, then a direct colocation, then an indirect one.
             if (device.StartsWith(DeviceByNamePrefix, StringComparison.Ordinal))
                 return _byName.GetValueOrDefault(device[DeviceByNamePrefix.Length..].Split('/')[0], []);
             if (!Array.Exists(BlockDevicePrefixes, prefix => device.StartsWith(prefix, StringComparison.Ordinal)))
                 return [];
-            if (_byDependent.TryGetValue(mount.Outermost, out var colocated)) return colocated;
-            if (model.SharedNodes.KeyOf(mount, Role.Started) is { } node
-                && _bySharedNode.TryGetValue(node, out var onSameNode))
+            if (_byColocatedResource.TryGetValue(mount.Outermost, out var colocated)) return colocated;
+            if (model.SharedNodes.KeyOf(mount, Role.Started) is { } sharedNodeKey
+                && _bySharedNode.TryGetValue(sharedNodeKey, out var onSameNode))
                 return onSameNode;
             return device.StartsWith(DrbdDevicePrefix, StringComparison.Ordinal) ? disks : [];
         }

@@ -25,13 +25,13 @@ internal static class EvenCluster
             || ClusterFiles.GetAttribute(policy, "value") == "stop";
         var line = quorum?.Line ?? 1;
         if (nodeCount == 2)
-            yield return corosync.Warning(
+            yield return corosync.CreateWarning(
                 line,
                 "when one of the two nodes is lost, the other one has no quorum"
                 + (stopsWithoutQuorum ? " and stops everything" : ""),
                 "set two_node: 1 in the section quorum");
         else
-            yield return corosync.Warning(
+            yield return corosync.CreateWarning(
                 line,
                 $"{nodeCount} nodes can fall into two halves, and then neither has quorum",
                 "add a quorum device, or set auto_tie_breaker: 1 in the section quorum");

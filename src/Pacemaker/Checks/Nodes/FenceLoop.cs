@@ -14,7 +14,7 @@ internal static class FenceLoop
         if (quorum["two_node"] != "1" || quorum["wait_for_all"] != "0") yield break;
         if (quorum["auto_tie_breaker"] == "1" || !files.IsOptionTrue("stonith-enabled", defaultValue: true))
             yield break;
-        yield return corosync.Warning(
+        yield return corosync.CreateWarning(
             quorum.Lines["wait_for_all"],
             "a fenced node that starts the cluster during a split has quorum, and fences its peer",
             "remove wait_for_all, or replace two_node by a quorum device");

@@ -25,7 +25,7 @@ internal static class FenceRace
         if (!BothMayFence(files)) yield break;
         // If a node cannot be fenced, it always wins, so there is no race.
         if (UnfencedNode.FindUnfencedMembers(files).Any()) yield break;
-        if (CommonDelayMs(files, devices) is not { } commonMs) yield break;
+        if (GetCommonDelayMs(files, devices) is not { } commonMs) yield break;
         yield return Finding.Warning(
             devices[0],
             "after a cut link the two nodes can fence each other at the same time"
@@ -36,21 +36,21 @@ internal static class FenceRace
     }
 
     /// <summary>The delay before either node is fenced; null if it is random, or may differ between them.</summary>
-    private static long? CommonDelayMs(ClusterFiles files, List<XElement> devices)
+    private static long? GetCommonDelayMs(ClusterFiles files, List<XElement> devices)
     {
         var delays = (
             from node in files.Members
             from device in devices
             where UnfencedNode.MayFence(files, device, node)
-            select (Node: node, Ms: DelayMs(files, device, ClusterFiles.GetAttribute(node, "uname")))).ToList();
+            select (Node: node, Ms: GetDelayMs(files, device, ClusterFiles.GetAttribute(node, "uname")))).ToList();
         if (delays.Exists(each => each.Ms is null)) return null;
         // A device without a list of hosts may serve either node, so any difference may decide the race. Otherwise,
         // compare the longest delay of each node.
-        var hasDeviceWithoutHosts = devices.Exists(device => UnfencedNode.HostsOf(files, device) is null);
-        var compared = hasDeviceWithoutHosts
+        var hasDeviceWithoutHosts = devices.Exists(device => UnfencedNode.GetListedHosts(files, device) is null);
+        var delaysToCompare = hasDeviceWithoutHosts
             ? delays.Select(each => each.Ms)
             : delays.GroupBy(each => each.Node, (_, nodeDelays) => nodeDelays.Max(each => each.Ms));
-        var distinctDelays = compared.Distinct().ToList();
+        var distinctDelays = delaysToCompare.Distinct().ToList();
         return distinctDelays is [var common] ? common : null;
     }
 
@@ -58,7 +58,7 @@ internal static class FenceRace
     /// Returns how long a device waits before it fences a target, or null if the time is random. This is the sum of
     /// Pacemaker's own delay (<c>pcmk_delay_base</c> and <c>pcmk_delay_max</c>) and the fence agent's <c>delay</c>.
     /// </summary>
-    private static long? DelayMs(ClusterFiles files, XElement device, string target)
+    private static long? GetDelayMs(ClusterFiles files, XElement device, string target)
     {
         var text = files.FindParameterValue(device, "pcmk_delay_base") ?? "";
         // The value is either one time for all targets, or NODE:TIME pairs in the syntax of a host map.

@@ -14,7 +14,7 @@ internal static class OtherNodeName
         var known = files.Members.Select(node => ClusterFiles.GetAttribute(node, "uname")).ToList();
         foreach (var node in corosync.Nodes)
             if (node["name"] is { } name && !known.Contains(name, StringComparer.OrdinalIgnoreCase))
-                yield return corosync.Warning(
+                yield return corosync.CreateWarning(
                     node.Line,
                     $"the cluster has no node '{name}'; it knows {string.Join(", ", known)}",
                     files.SuggestionFor(name, known) ?? "use the same names in both files");

@@ -10,9 +10,9 @@ internal static class SingleLink
     private static IEnumerable<Finding> Find(ClusterFiles files)
     {
         if (files.Corosync is not { } corosync || corosync.Nodes.FirstOrDefault() is not { } firstNode) return [];
-        var hasSecondLink = corosync.Nodes.Any(node => node.Values.Keys.Count(CorosyncFile.IsAddress) >= 2);
+        var hasSecondLink = corosync.Nodes.Any(node => node.Values.Keys.Count(CorosyncFile.IsAddressKey) >= 2);
         if (hasSecondLink) return [];
-        var warning = corosync.Warning(
+        var warning = corosync.CreateWarning(
             firstNode.Line,
             "the nodes have one link, so a broken cable costs a node",
             "give every node a ring1_addr in another network");

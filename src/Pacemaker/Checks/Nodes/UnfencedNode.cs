@@ -13,7 +13,7 @@ internal static class UnfencedNode
 
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from node in FindUnfencedMembers(files)
-        where !HasWatchdogs(files)
+        where !AreAllNodesCoveredByWatchdog(files)
         // No enabled device can fence the node, so a device that is found here is disabled.
         let disabledDevice = files.FenceDevices.FirstOrDefault(device => MayFence(files, device, node))
         select Finding.Error(
@@ -35,7 +35,7 @@ internal static class UnfencedNode
     /// Whether all nodes are covered by the watchdog of SBD, Pacemaker's self-fencing daemon. SBD covers each node that
     /// has no fence device, unless a <c>fence_watchdog</c> device restricts it to a list of nodes.
     /// </summary>
-    private static bool HasWatchdogs(ClusterFiles files)
+    private static bool AreAllNodesCoveredByWatchdog(ClusterFiles files)
     {
         if (files.FindOption("stonith-watchdog-timeout") is not { } timeoutOption) return false;
         if (!files.IsOptionTrue("have-watchdog", defaultValue: true)) return false;
@@ -51,11 +51,11 @@ internal static class UnfencedNode
     /// </summary>
     public static bool MayFence(ClusterFiles files, XElement device, XElement node) =>
         files.FindParameterValue(device, "pcmk_host_check") is not (null or "static-list")
-        || HostsOf(files, device) is not { } hosts
+        || GetListedHosts(files, device) is not { } hosts
         || hosts.Contains(ClusterFiles.GetAttribute(node, "uname"), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The nodes that a device names; null if it names none.</summary>
-    public static List<string>? HostsOf(ClusterFiles files, XElement device)
+    public static List<string>? GetListedHosts(ClusterFiles files, XElement device)
     {
         var listedHosts = files.FindParameterValue(device, "pcmk_host_list")?
             .Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries);

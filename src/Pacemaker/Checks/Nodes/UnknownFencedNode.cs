@@ -13,7 +13,7 @@ internal static class UnknownFencedNode
         var known = files.NodeNames.ToList();
         if (files.Nodes.Count == 0) yield break;
         foreach (var device in files.FenceDevices)
-            foreach (var host in UnfencedNode.HostsOf(files, device) ?? [])
+            foreach (var host in UnfencedNode.GetListedHosts(files, device) ?? [])
                 if (!known.Contains(host, StringComparer.OrdinalIgnoreCase))
                     yield return Finding.Warning(
                         device,

@@ -17,7 +17,7 @@ namespace Ocf.Scenarios;
 internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<EventOrderChecker.User>(truth)
 {
     // The first three tables are keyed by the event's text.
-    private readonly Dictionary<string, PublishEvent> _published = [];
+    private readonly Dictionary<string, PublishEvent> _publishRequests = [];
     private readonly Dictionary<string, ulong> _numbers = [];
     private readonly Dictionary<string, ulong> _ids = [];
 
@@ -52,16 +52,16 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
     {
         // The message is either a new request, which becomes the pending one, or the answer to the pending request.
         // A client has one open request at a time, so the switch below pairs each request with its answer.
-        var request = client.PendingRequest;
+        var answeredRequest = client.PendingRequest;
         client.PendingRequest = exchanged as ClientRequest;
         // A successful change returns a number: that of the published event, or the position of the cursor.
         var resultNumber = exchanged is StateChanged { Result: (StateOutcome.Done, var returnedNumber, _) }
             ? returnedNumber
             : default(ulong?);
-        if (exchanged is PublishEvent update) _published[update.Text] = update;
-        if (exchanged is UseTopic open)
-            client.AcknowledgedPosition = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
-        switch (request)
+        if (exchanged is PublishEvent newPublishRequest) _publishRequests[newPublishRequest.Text] = newPublishRequest;
+        if (exchanged is UseTopic newTopicRequest)
+            client.AcknowledgedPosition = _cursors.GetValueOrDefault((newTopicRequest.Topic, newTopicRequest.Cursor));
+        switch (answeredRequest)
         {
             case PublishEvent publish when resultNumber is { } number:
                 return RecordEventNumber(publish.Topic, number, publish.Text);
@@ -89,7 +89,7 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
     /// <summary>Records an event's number, and returns a violation if that contradicts an earlier report.</summary>
     private string? RecordEventNumber(string topic, ulong number, string text)
     {
-        if (!_published.ContainsKey(text)) return $"is told '{text}', which no client has published";
+        if (!_publishRequests.ContainsKey(text)) return $"is told '{text}', which no client has published";
         // MatchesFirstSeen records the first value for a key, and returns whether a later value equals it.
         if (!MatchesFirstSeen(_numbers, text, number))
             return $"is told that '{text}' is event {number}, and it is {_numbers[text]} too";
@@ -116,26 +116,26 @@ internal sealed class EventOrderChecker(IProgramTruth truth) : ClientChecker<Eve
     private string? CheckReadAnswer(ReadEvents read, EventsTold response)
     {
         var nextIndex = 0;
-        var skipped = 0UL;
+        var missedCount = 0UL;
         for (var number = read.After + 1; number <= response.Last; number++)
         {
-            var isReported = nextIndex < response.Events.Count && response.Events[nextIndex].Number == number;
-            if (isReported)
+            var isDelivered = nextIndex < response.Events.Count && response.Events[nextIndex].Number == number;
+            if (isDelivered)
             {
                 if (RecordEventNumber(read.Topic, number, response.Events[nextIndex].Text) is { } violation)
                     return violation;
                 nextIndex++;
             }
-            var publishRequest = _texts.TryGetValue((read.Topic, number), out var text) ? _published[text] : null;
+            var publishRequest = _texts.TryGetValue((read.Topic, number), out var text) ? _publishRequests[text] : null;
             var matchesFilter =
                 read.Subjects is [] || (publishRequest is not null && read.Subjects.Contains(publishRequest.Subject));
-            if (isReported && !matchesFilter) return $"is told event {number} of '{read.Topic}' against its filter";
-            if (isReported || !matchesFilter) continue;
+            if (isDelivered && !matchesFilter) return $"is told event {number} of '{read.Topic}' against its filter";
+            if (isDelivered || !matchesFilter) continue;
             // The reader has missed this event. That is allowed only if the event can have been deleted (it has a
             // retention time, or its topic may be full), and if the answer includes it in its count of lost events.
-            var mustBeRetained = publishRequest is { Retention: null } && _published.Count <= Topics.MaxEvents;
-            skipped++;
-            if (mustBeRetained || skipped > response.Lost) return $"misses event {number} of '{read.Topic}'";
+            var mustBeRetained = publishRequest is { Retention: null } && _publishRequests.Count <= Topics.MaxEvents;
+            missedCount++;
+            if (mustBeRetained || missedCount > response.Lost) return $"misses event {number} of '{read.Topic}'";
         }
 
         return nextIndex < response.Events.Count

@@ -41,12 +41,12 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
         if (resource.Instance is not { Owner: var clone } || truth.Promotion(resource.Index).Starting.Count == 0)
             return null;
         var group = truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
-        var others = group.SiblingsIn(truth.Cluster.Groups)
+        var promotedSiblingCount = group.SiblingsIn(truth.Cluster.Groups)
             .Count(sibling =>
                 sibling != group && sibling.Members.Any(member => !truth.Promotion(member.Index).MayRunOn.IsEmpty));
-        return others < clone.PromotedMax
+        return promotedSiblingCount < clone.PromotedMax
             ? null
-            : $"{resource.Id} is promoted, while {others} other instances may still be, with the power on";
+            : $"{resource.Id} is promoted, while {promotedSiblingCount} other instances may still be, with the power on";
     }
 
     /// <summary>
@@ -58,13 +58,13 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
     {
         for (var i = 0; i < roleTruth.Starting.Count; i++)
         {
-            var (node, others) = roleTruth.Starting[i];
+            var (node, possiblyActiveNodes) = roleTruth.Starting[i];
             IsExercised = true;
-            if (others.Count < maxActive) continue;
+            if (possiblyActiveNodes.Count < maxActive) continue;
             var isPromotion = roleTruth == truth.Promotion(resource.Index);
-            if (isPromotion && SwitchoverWithoutStopExemption.Excuses(truth, resource, others + node)) continue;
+            if (isPromotion && SwitchoverWithoutStopExemption.Excuses(truth, resource, possiblyActiveNodes + node)) continue;
             return $"{truth.Cluster.NameOf(node)} {actionVerb} {resource.Id}, which "
-                + $"{truth.Cluster.NamesOf(others)} may still {stateVerb}, with the power on";
+                + $"{truth.Cluster.NamesOf(possiblyActiveNodes)} may still {stateVerb}, with the power on";
         }
 
         return null;

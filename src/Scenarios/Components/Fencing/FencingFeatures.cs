@@ -205,13 +205,13 @@ internal static class FencingFeatures
     /// </summary>
     private static void MixDeviceKinds(ScenarioDraft draft)
     {
-        string[] switchAgents = ["'sim:power-switch'", "fence_scsi", "fence_ifmib, cuts: network"];
+        string[] externalAgents = ["'sim:power-switch'", "fence_scsi", "fence_ifmib, cuts: network"];
         string[] selfResetAgents =
             [$"fence_watchdog, timeout: {DeviceTimeout(draft)}", $"fence_poison_pill, timeout: {DeviceTimeout(draft)}"];
         var layout = draft.OneOf("fallback", "fallback", "together", draft.Nodes.Length > 1 ? "by node" : "fallback");
-        var first = draft.OneOf(switchAgents);
+        var first = draft.OneOf(externalAgents);
         // A device by which a node resets itself never shares a level with another device.
-        var second = draft.OneOf([.. switchAgents.Except([first]), .. layout == "together" ? [] : selfResetAgents]);
+        var second = draft.OneOf([.. externalAgents.Except([first]), .. layout == "together" ? [] : selfResetAgents]);
         if (layout == "by node")
         {
             var singledOutNode = draft.OneOf(draft.Nodes);
@@ -235,18 +235,18 @@ internal static class FencingFeatures
     /// </summary>
     private static void AddDeviceChange(ScenarioDraft draft)
     {
-        if (draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray() is not [.., var last] devices) return;
+        if (draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray() is not [.., var lastDevice] devices) return;
         // The timeout must fit the token, so it is longer if the token is long.
         var change = $"timeout: {(draft.GetSetting("timing", "token") == "5s" ? 80 : 40)}s";
         // "dog" and "pill" are the ids that the features above give a watchdog and a poison pill. A pair gets no spare,
         // because its fencing delay decides a race only if both nodes use the same kind of device.
-        if (devices.Length == 1 && !draft.IsPair && last.TextOf("id") is "dog" or "pill")
+        if (devices.Length == 1 && !draft.IsPair && lastDevice.TextOf("id") is "dog" or "pill")
         {
             draft.Add("fencing", "id: spare, agent: 'sim:power-switch'");
             change = draft.OneOf(change, "targets: []", "targets: []", $"targets: [{draft.OneOf(draft.Members)}]");
         }
 
-        var step = $"reconfigure: {{fencing: [{{id: {last.TextOf("id")}, {change}}}]}}";
+        var step = $"reconfigure: {{fencing: [{{id: {lastDevice.TextOf("id")}, {change}}}]}}";
         draft.AddStep($"at: {draft.OneOf("0s", "3s..20s", "3s..20s")}, for: 5s..20s, {step}");
     }
 

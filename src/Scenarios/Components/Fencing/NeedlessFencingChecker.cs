@@ -32,14 +32,14 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     private readonly NodeSet[] _repetitionAnswered = new NodeSet[truth.Cluster.Nodes.Count];
 
     // By requester: the incarnation to which the sets above belong.
-    private readonly int[] _incarnations = new int[truth.Cluster.Nodes.Count];
+    private readonly int[] _requesterIncarnations = new int[truth.Cluster.Nodes.Count];
 
     // By target: the incarnation in which it was last fenced, and by which node.
     private readonly int[] _fencedIncarnations = new int[truth.Cluster.Nodes.Count];
     private readonly NodeId[] _fencedBy = new NodeId[truth.Cluster.Nodes.Count];
 
     // By requester and target: the target's latest incarnation in the requester's view, as of the last request.
-    private readonly ulong[,] _requestedIncarnations = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
+    private readonly ulong[,] _targetIncarnationsAtLastRequest = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
 
     // By requester and target: set if the last request came from a node with a defect (see DescribeDefect), which
     // should have let its healthy target fence first. That becomes a violation only if the power is then really cut.
@@ -71,7 +71,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     {
         FencingKind.Asked => CheckRequest(entry),
         FencingKind.Cut => CheckPowerCut(entry),
-        FencingKind.Told => OnReported(entry),
+        FencingKind.Told => RecordReportedOutcome(entry),
         FencingKind.Restored => OnRestored(entry.Target),
         _ => null,
     };
@@ -84,11 +84,11 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         ResetIfRestarted(entry.By);
         _defects[entry.By.Index, entry.Target.Index] = null;
         AllowRepetitionForLaterIncarnation(entry);
-        var isRepeated = _reportedOff[entry.By.Index].Contains(entry.Target);
-        var wasRepeated = _repetitionAnswered[entry.By.Index].Contains(entry.Target);
-        if ((isRepeated || wasRepeated) && !FencedOnceMoreExemption.Excuses(truth, wasRepeated))
+        var isRepetition = _reportedOff[entry.By.Index].Contains(entry.Target);
+        var hasUsedUpRepetition = _repetitionAnswered[entry.By.Index].Contains(entry.Target);
+        if ((isRepetition || hasUsedUpRepetition) && !FencedOnceMoreExemption.Excuses(truth, hasUsedUpRepetition))
             return $"{requester} has {target} fenced again and again, though it was told that {target} is off";
-        if (isRepeated) _repeating[entry.By.Index] += entry.Target;
+        if (isRepetition) _repeating[entry.By.Index] += entry.Target;
         return CheckCause(entry, requester, target);
     }
 
@@ -98,7 +98,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     /// </summary>
     private void AllowRepetitionForLaterIncarnation(FencingEntry entry)
     {
-        ref var requestedIncarnation = ref _requestedIncarnations[entry.By.Index, entry.Target.Index];
+        ref var requestedIncarnation = ref _targetIncarnationsAtLastRequest[entry.By.Index, entry.Target.Index];
         var incarnation = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
         if (incarnation > requestedIncarnation) _repetitionAnswered[entry.By.Index] -= entry.Target;
         requestedIncarnation = Math.Max(requestedIncarnation, incarnation);
@@ -127,7 +127,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         if (!wasWell)
         {
             var wasFaultless = truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt);
-            if (!wasFaultless || DegradedMemberExemption.ExcusesMinority(truth, entry.Target, decidedAt)) return null;
+            if (!wasFaultless || DegradedMemberExemption.ExcusesFencingAfterMinority(truth, entry.Target, decidedAt)) return null;
             return $"{requester} has {target} fenced, which had no fault, while too few others were running";
         }
         var isExempt = _lossyLink.Excuses(entry.Target)
@@ -214,7 +214,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     }
 
     /// <summary>Records the outcome that a requester has learned. This is never a violation.</summary>
-    private string? OnReported(FencingEntry entry)
+    private string? RecordReportedOutcome(FencingEntry entry)
     {
         var requester = entry.By.Index;
         ResetIfRestarted(entry.By);
@@ -243,8 +243,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     // Forgets what was reported to an earlier incarnation of the requester.
     private void ResetIfRestarted(NodeId requester)
     {
-        if (_incarnations[requester.Index] == truth.LifeOf(requester)) return;
-        _incarnations[requester.Index] = truth.LifeOf(requester);
+        if (_requesterIncarnations[requester.Index] == truth.LifeOf(requester)) return;
+        _requesterIncarnations[requester.Index] = truth.LifeOf(requester);
         foreach (var target in _reportedOff[requester.Index]) ForgetReports(requester.Index, target);
     }
 

@@ -107,9 +107,9 @@ internal static class LocalFaultFeatures
         // The ids of single resources and of group members, except those in clones and bundles.
         string[] resources =
         [
-            .. from each in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
-               from member in each.ItemsOf("group").OfType<YamlMapping>().Append(each)
-               where member.Find("agent") is not null && (each.Find("clone") ?? each.Find("bundle")) is null
+            .. from resource in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
+               from member in resource.ItemsOf("group").OfType<YamlMapping>().Append(resource)
+               where member.Find("agent") is not null && (resource.Find("clone") ?? resource.Find("bundle")) is null
                select member.TextOf("id"),
         ];
         if (resources.Length == 0) return;

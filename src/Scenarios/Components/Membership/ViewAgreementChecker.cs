@@ -26,7 +26,7 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
     /// </summary>
     private const int MaxViews = 10_000;
 
-    private readonly Dictionary<(ViewId Id, int Disk), View> _views = [];
+    private readonly Dictionary<(ViewId Id, int Disk), View> _firstInstalledViews = [];
 
     // By node: its last view, and its incarnation, disk and protocol level at that time.
     private readonly ViewId[] _lastViewIds = new ViewId[truth.Cluster.Nodes.Count];
@@ -39,7 +39,7 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
 
     public Aspect Judges => Aspect.Views;
 
-    public bool IsExercised => _views.Count > 0;
+    public bool IsExercised => _firstInstalledViews.Count > 0;
 
     public string? Look()
     {
@@ -81,15 +81,15 @@ internal sealed class ViewAgreementChecker(ITruth truth) : IChecker
         }
 
         var id = (view.Id, DiskOf(view.Id.Founder, view));
-        if (!_views.TryGetValue(id, out var known))
+        if (!_firstInstalledViews.TryGetValue(id, out var firstInstalled))
         {
-            if (_views.Count < MaxViews) _views.Add(id, view);
+            if (_firstInstalledViews.Count < MaxViews) _firstInstalledViews.Add(id, view);
             return null;
         }
 
-        return known.Level == view.Level && WireList.AreEqual(known.Members, view.Members)
+        return firstInstalled.Level == view.Level && WireList.AreEqual(firstInstalled.Members, view.Members)
             ? null
-            : $"{name} installs {view}, another installed {known}";
+            : $"{name} installs {view}, another installed {firstInstalled}";
     }
 
     /// <summary>Checks that the node's protocol level has not decreased, and that the other nodes support it.</summary>

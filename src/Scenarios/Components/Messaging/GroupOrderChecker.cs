@@ -15,7 +15,7 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
     private readonly GroupJudge _judge = new();
 
     // By node: the name of its current incarnation, by which the judge knows it.
-    private readonly string[] _names = new string[truth.Cluster.Nodes.Count];
+    private readonly string[] _incarnationNames = new string[truth.Cluster.Nodes.Count];
 
     // By the incarnations of a receiver and a sender: the number of the last delivered message.
     private readonly Dictionary<(string Hearer, NodeId Sender, ulong Incarnation), ulong> _lastDelivered = [];
@@ -33,8 +33,8 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
-            var (node, raised) = truth.NewlyRaised[i];
-            switch (raised)
+            var (node, nodeEvent) = truth.NewlyRaised[i];
+            switch (nodeEvent)
             {
                 case OrderBegun begun:
                     RecordView(node, begun);
@@ -44,16 +44,16 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
                     {
                         var level = item.IsSafe ? GroupLevel.Safe : GroupLevel.Agreed;
                         var (name, content) = Format(item);
-                        _judge.Add(new GroupSentEntry(_names[node.Index], name, level, content));
+                        _judge.Add(new GroupSentEntry(_incarnationNames[node.Index], name, level, content));
                     }
 
                     break;
                 case ItemDelivered delivered:
                     IsExercised = true;
-                    if (CheckDelivery(_names[node.Index], delivered.Item) is { } violation) return violation;
-                    if (delivered.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
+                    if (CheckDelivery(_incarnationNames[node.Index], delivered.Item) is { } violation) return violation;
+                    if (delivered.IsEnding) _judge.Add(new GroupEndingEntry(_incarnationNames[node.Index]));
                     var formatted = Format(delivered.Item);
-                    _judge.Add(new GroupDeliveredEntry(_names[node.Index], formatted.Name, formatted.Content));
+                    _judge.Add(new GroupDeliveredEntry(_incarnationNames[node.Index], formatted.Name, formatted.Content));
                     break;
             }
         }
@@ -71,7 +71,7 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
         _lastDelivered[key] = item.Number;
         return item.Number > last
             ? null
-            : $"{receiver} is told message {item.Number} of {NameOf(item.From.Node, item.From.Life)}, and has heard up "
+            : $"{receiver} is told message {item.Number} of {FormatIncarnation(item.From.Node, item.From.Life)}, and has heard up "
                 + $"to {last} before ({DeliveryRules.NoDuplication})";
     }
 
@@ -79,18 +79,18 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
     private void RecordView(NodeId node, OrderBegun begun)
     {
         var view = begun.View;
-        var name = NameOf(node, view.IncarnationOf(node));
-        if (_names[node.Index] is { } last && last != name) _judge.Add(new GroupOverEntry(last));
-        _names[node.Index] = name;
+        var name = FormatIncarnation(node, view.IncarnationOf(node));
+        if (_incarnationNames[node.Index] is { } last && last != name) _judge.Add(new GroupOverEntry(last));
+        _incarnationNames[node.Index] = name;
         // The founder's incarnation makes the name unique even if a view id recurs.
         var viewName = $"{view.Id.Packed}.{view.IncarnationOf(view.Id.Founder)}";
-        _judge.Add(new GroupViewEntry(name, viewName, NamesOf(view.Nodes, view), NamesOf(begun.Together, view)));
+        _judge.Add(new GroupViewEntry(name, viewName, FormatIncarnations(view.Nodes, view), FormatIncarnations(begun.Together, view)));
     }
 
-    private string[] NamesOf(NodeSet nodes, View view) =>
-        nodes.Select(node => NameOf(node, view.IncarnationOf(node)));
+    private string[] FormatIncarnations(NodeSet nodes, View view) =>
+        nodes.Select(node => FormatIncarnation(node, view.IncarnationOf(node)));
 
-    private string NameOf(NodeId node, ulong incarnation) => $"{truth.Cluster.NameOf(node)}/{incarnation}";
+    private string FormatIncarnation(NodeId node, ulong incarnation) => $"{truth.Cluster.NameOf(node)}/{incarnation}";
 
     /// <summary>
     /// Formats an item for the judge. The text is cached, because every node reports the same item and formatting costs
@@ -101,7 +101,7 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
         // Each item has one slot in the cache, and a collision only replaces the entry.
         ref var cached = ref FormatCache[(item.Number * 8 + item.From.Node.Index) % (ulong)FormatCache.Length];
         if (cached.Item != item)
-            cached = (item, $"{NameOf(item.From.Node, item.From.Life)}/{item.Number}",
+            cached = (item, $"{FormatIncarnation(item.From.Node, item.From.Life)}/{item.Number}",
                 $"{item.Kind} {item.Group} {item.From.Number} {Convert.ToHexString(item.Content.Bytes.Span)}");
         return (cached.Name, cached.Content);
     }

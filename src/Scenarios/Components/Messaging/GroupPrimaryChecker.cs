@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
 {
     // Which node has reported which primary.
-    private readonly HashSet<(string Group, ulong Number, NodeId Node)> _formed = [];
+    private readonly HashSet<(string Group, ulong Number, NodeId Node)> _reports = [];
 
     // By group: its primaries by number.
     private readonly SortedDictionary<string, SortedDictionary<ulong, GroupPrimary>> _primariesByGroup =
@@ -41,18 +41,18 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
         var primary = formed.Primary;
         // Each node of a primary reports it once. The number is reused if it belongs to a different primary already,
         // or if this node has reported it before.
-        var key = (formed.Group, primary.Number, node);
+        var report = (formed.Group, primary.Number, node);
         var isNumberReused =
-            primaries.TryGetValue(primary.Number, out var existing) && (existing != primary || _formed.Contains(key));
+            primaries.TryGetValue(primary.Number, out var existing) && (existing != primary || _reports.Contains(report));
         if (isNumberReused && BeforeLevel3Exemption.ExcusesReusedNumber(truth, node, existing.Nodes))
         {
             // The reuse is exempt, so the sequence starts again at this number.
             foreach (var obsolete in primaries.Keys.Where(each => each >= primary.Number).ToList())
                 primaries.Remove(obsolete);
-            _formed.RemoveWhere(each => each.Group == formed.Group && each.Number >= primary.Number);
+            _reports.RemoveWhere(each => each.Group == formed.Group && each.Number >= primary.Number);
         }
 
-        var isNewOnNode = _formed.Add(key);
+        var isNewOnNode = _reports.Add(report);
         if (!isNewOnNode) return $"has a second primary with number {primary.Number} on {truth.Cluster.NameOf(node)}";
         var isNewInGroup = primaries.TryAdd(primary.Number, primary);
         if (!isNewInGroup)

@@ -43,7 +43,7 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
         var hasChanged = _primaries.Update();
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i] is (var node, ProgramTalked exchange))
-                hasChanged |= Apply(node, exchange);
+                hasChanged |= ApplyExchange(node, exchange);
         foreach (var difference in _differences)
             if (IsViolation(difference))
                 return Describe(difference);
@@ -68,7 +68,7 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
 
     /// <summary>Applies a client's request or answer.</summary>
     /// <returns>False if it changes neither the members nor their quorum.</returns>
-    private bool Apply(NodeId node, ProgramTalked exchange)
+    private bool ApplyExchange(NodeId node, ProgramTalked exchange)
     {
         // A null message means that the client has ended.
         if (exchange.What is null) return _members.Remove(exchange.Program);
@@ -86,18 +86,18 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
     /// <summary>Finds the first member with a wrong quorum state, for each group in each view.</summary>
     private IEnumerable<Difference> FindDifferences()
     {
-        var partitions = _members.Values.Where(member => member.HasJoined)
+        var groupsByView = _members.Values.Where(member => member.HasJoined)
             .GroupBy(member => (member.Join.Group, truth.ViewOf(member.Node)?.Id));
-        foreach (var partition in partitions)
+        foreach (var groupMembers in groupsByView)
         {
-            var oldest = partition.First();
-            if (truth.ViewOf(oldest.Node) is not { } view) continue;
-            var nodes = partition.Aggregate(NodeSet.Empty, (all, member) => all + member.Node);
+            var firstMember = groupMembers.First();
+            if (truth.ViewOf(firstMember.Node) is not { } view) continue;
+            var nodes = groupMembers.Aggregate(NodeSet.Empty, (all, member) => all + member.Node);
             // A member that joins without naming rules has default ones, and accepts those of the group.
             var rules =
-                partition.Select(member => member.Join.Rules).FirstOrDefault(memberRules => memberRules != default);
-            var expected = GetExpectedQuorum(partition.Key.Group, rules, nodes, view);
-            var isOpenAndDenied = expected is null && partition.All(member => member.ReportedQuorum == false);
+                groupMembers.Select(member => member.Join.Rules).FirstOrDefault(memberRules => memberRules != default);
+            var expected = GetExpectedQuorum(groupMembers.Key.Group, rules, nodes, view);
+            var isOpenAndDenied = expected is null && groupMembers.All(member => member.ReportedQuorum == false);
             GroupQuorumRule? openRule = isOpenAndDenied ? rules.Quorum : null;
             var usesDynamicVoting = rules.Quorum == GroupQuorumRule.LastView;
             IsExercised |= expected is not null || usesDynamicVoting;
@@ -105,9 +105,9 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
             // If the state is open, expect "has quorum", so that the opposite becomes a difference and needs an
             // exemption. But the group may have no quorum rule at all. So if it does not use dynamic voting and no
             // member has received a state, keep null, which expects that none is sent.
-            var mustReceiveState = usesDynamicVoting || partition.Any(member => member.ReportedQuorum is not null);
+            var mustReceiveState = usesDynamicVoting || groupMembers.Any(member => member.ReportedQuorum is not null);
             if (mustReceiveState) expected ??= true;
-            if (partition.FirstOrDefault(member => member.ReportedQuorum != expected) is not { } mismatched) continue;
+            if (groupMembers.FirstOrDefault(member => member.ReportedQuorum != expected) is not { } mismatched) continue;
 
             // Reuse a known difference, so that it keeps the time since which it has lasted.
             var existing = _differences.Find(
@@ -128,7 +128,7 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
         {
             GroupQuorumRule.Cluster => isQuorate,
             GroupQuorumRule.Majority => VoteMajority.CountVoteMargin(nodes, truth.Nodes, truth.VotesOf(view)) > 0,
-            GroupQuorumRule.LastView => _primaries.ExpectedQuorum(group, nodes),
+            GroupQuorumRule.LastView => _primaries.GetExpectedQuorum(group, nodes),
             GroupQuorumRule.Sets => rules.Own?.Sets.Any(nodes.Contains) == true,
             _ => null,
         };
@@ -141,11 +141,11 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
         if (truth.Now - since <= TimeoutInJoinIntervals * join.Ticks) return false;
         // After a recent fault, allow the longer of two delays: a link's backoff, or the time to form a new view,
         // which is needed if the fault has broken a connection.
-        var recovery = Math.Max(RecoveryInJoinIntervals * join.Ticks, 2 * token.Ticks + consensus.Ticks);
+        var recoveryTicks = Math.Max(RecoveryInJoinIntervals * join.Ticks, 2 * token.Ticks + consensus.Ticks);
 
         // The last time, up to the start of the difference, at which some member had a fault.
-        var faultyAt = view.Members.Max(member => Math.Min(since, truth.WellSince(member.Node) ?? since));
-        return truth.Now - faultyAt > recovery + TimeoutInJoinIntervals * join.Ticks;
+        var lastFaultAt = view.Members.Max(member => Math.Min(since, truth.WellSince(member.Node) ?? since));
+        return truth.Now - lastFaultAt > recoveryTicks + TimeoutInJoinIntervals * join.Ticks;
     }
 
     /// <summary>Whether all members are healthy, have installed this view, and reach each other.</summary>

@@ -39,7 +39,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
             var (node, raised) = truth.NewlyRaised[i];
-            if (raised is GroupPrimaryTried tried) Record(tried);
+            if (raised is GroupPrimaryTried attempt) Record(attempt);
             else if (raised is GroupPrimaryFormed formed) Record(node, formed);
             hasChanged |= raised is GroupPrimaryTried or GroupPrimaryFormed;
         }
@@ -51,7 +51,7 @@ internal sealed class PrimaryHistory(IExactTruth truth)
     /// Returns true if the members on these nodes must have quorum, false if they must not, and null if either is
     /// correct.
     /// </summary>
-    public bool? ExpectedQuorum(string group, NodeSet nodes)
+    public bool? GetExpectedQuorum(string group, NodeSet nodes)
     {
         if (MustFormPrimary(group, nodes)) return true;
 
@@ -60,14 +60,14 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         return containsLastPrimary ? null : false;
     }
 
-    private void Record(GroupPrimaryTried tried)
+    private void Record(GroupPrimaryTried attempt)
     {
-        if (!_attemptsByGroup.TryGetValue(tried.Group, out var attempts))
+        if (!_attemptsByGroup.TryGetValue(attempt.Group, out var attempts))
         {
             attempts = [];
-            _attemptsByGroup.Add(tried.Group, attempts);
+            _attemptsByGroup.Add(attempt.Group, attempts);
         }
-        if (!attempts.Contains(tried.Primary)) attempts.Add(tried.Primary);
+        if (!attempts.Contains(attempt.Primary)) attempts.Add(attempt.Primary);
     }
 
     private void Record(NodeId node, GroupPrimaryFormed formed)
@@ -86,14 +86,14 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         // An intact node still has its first disk, so it has forgotten nothing. A remembering node still has the disk
         // on which it last saw a primary formed.
         var highestKnownNumber = 0UL;
-        var intact = NodeSet.Empty;
-        var remembering = NodeSet.Empty;
+        var intactNodes = NodeSet.Empty;
+        var rememberingNodes = NodeSet.Empty;
         var isNodeListUnchanged = (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
         foreach (var node in nodes)
         {
-            if (isNodeListUnchanged && !_newcomers.Contains(node) && DiskOf(node) == 0) intact += node;
+            if (isNodeListUnchanged && !_newcomers.Contains(node) && DiskOf(node) == 0) intactNodes += node;
             if (!_lastSeenByNode.TryGetValue((group, node), out var seen)) continue;
-            if (seen.Disk == DiskOf(node)) remembering += node;
+            if (seen.Disk == DiskOf(node)) rememberingNodes += node;
             // Only a primary that the node has seen in its current incarnation counts as known.
             if (seen.Incarnation == truth.LifeOf(node)) highestKnownNumber = Math.Max(highestKnownNumber, seen.Number);
         }
@@ -103,14 +103,14 @@ internal sealed class PrimaryHistory(IExactTruth truth)
         if (highestKnownNumber == 0)
         {
             // If all configured nodes are present, all of them count. Otherwise only the intact ones do.
-            var firstVoters = nodes == voters ? nodes : intact;
+            var firstVoters = nodes == voters ? nodes : intactNodes;
             if (!isNodeListUnchanged || !IsMajority(firstVoters, voters)) return false;
         }
 
         var attempts = _attemptsByGroup.GetValueOrDefault(group) ?? [];
         return attempts
-            .Where(tried => tried.Number >= highestKnownNumber)
-            .All(tried => IsMajority(intact | remembering, tried.Nodes));
+            .Where(attempt => attempt.Number >= highestKnownNumber)
+            .All(attempt => IsMajority(intactNodes | rememberingNodes, attempt.Nodes));
     }
 
     /// <summary>

@@ -33,11 +33,11 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
     {
         // Only the simulator can check this part of the invariant. Other worlds report just the wrong answers.
         const string SimulatorOnlyPart = "that no command is carried out twice, and that each election ends";
-        if (truth.GetSimulatorTruthOrSkip(SimulatorOnlyPart, isNeeded: truth.HasRequests) is not { } exact)
+        if (truth.GetSimulatorTruthOrSkip(SimulatorOnlyPart, isNeeded: truth.HasRequests) is not { } simulator)
             return truth.WrongAnswer;
-        _vacantEntries ??= new VacantEntryChecker(exact);
+        _vacantEntries ??= new VacantEntryChecker(simulator);
         _vacantEntries.TrackCandidates();
-        return truth.WrongAnswer ?? FindRepeatedCommand(exact);
+        return truth.WrongAnswer ?? FindRepeatedCommand(simulator);
     }
 
     public string? Missing() => _vacantEntries?.FindUnservedClient();
@@ -46,16 +46,16 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
     /// Finds a command that was executed again after it was reported as done. A decision of an outdated coordinator has
     /// no effect, and is harmless.
     /// </summary>
-    private string? FindRepeatedCommand(IExactTruth exact)
+    private string? FindRepeatedCommand(IExactTruth simulator)
     {
-        RecordConfirmations(exact);
-        for (var i = 0; i < exact.NewlyRaised.Count; i++)
+        RecordConfirmations(simulator);
+        for (var i = 0; i < simulator.NewlyRaised.Count; i++)
         {
             // OrderTaken reports that a coordinator executes a command. Once is the command's key, and Epoch the packed
             // id of the coordinator's view.
-            if (exact.NewlyRaised[i].Raised is not OrderTaken execution) continue;
+            if (simulator.NewlyRaised[i].Raised is not OrderTaken execution) continue;
             var isFromEarlierView = execution.Epoch < _lastViewByCommand.GetValueOrDefault(execution.Once);
-            if (exact.OrdersDone.Contains(execution.Once) && !MayRepeat(exact.NewlyRaised[i].Node, isFromEarlierView))
+            if (simulator.OrdersDone.Contains(execution.Once) && !MayRepeat(simulator.NewlyRaised[i].Node, isFromEarlierView))
                 return "an order is carried out again, although its client was told that it is done";
             if (!_lastViewByCommand.ContainsKey(execution.Once)) _unconfirmed.Add(execution.Once);
             if (!isFromEarlierView) _lastViewByCommand[execution.Once] = execution.Epoch;
@@ -79,12 +79,12 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
     /// view 7 finds it in a member's log and confirms it. The coordinator of view 6 never had the key, and may still
     /// execute the command. Recording view 7 makes that execution count as one from an earlier view.
     /// </summary>
-    private void RecordConfirmations(IExactTruth exact)
+    private void RecordConfirmations(IExactTruth simulator)
     {
         for (var i = _unconfirmed.Count - 1; i >= 0; i--)
         {
             var key = _unconfirmed[i];
-            if (!exact.OrdersDone.Contains(key)) continue;
+            if (!simulator.OrdersDone.Contains(key)) continue;
             _unconfirmed.RemoveAt(i);
             foreach (var node in truth.Nodes)
                 if (truth.Quorate(node) && truth.ViewOf(node) is { } view)

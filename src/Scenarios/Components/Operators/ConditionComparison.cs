@@ -20,7 +20,7 @@ internal interface IConditionTruth
 /// truth. A fact that changes between the request and the answer is skipped, because it has two correct values.
 /// A fact is a function that conditions can call, such as <c>failcount</c> or <c>stable</c>.
 /// </summary>
-internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth fencing) : IChecker
+internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth world) : IChecker
 {
     private string? _violation;
 
@@ -47,14 +47,14 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
         foreach (var query in ListQueries())
         {
             var isAboutResource = query.Resource >= 0;
-            var snapshotIndex =
+            var snapshotResourceIndex =
                 isAboutResource ? snapshotResourceIds.IndexOf(truth.Cluster.Resources[query.Resource].Id) : -1;
             // The queried node's cluster file may lack the resource or the node that the query is about.
-            if (isAboutResource && snapshotIndex < 0) continue;
+            if (isAboutResource && snapshotResourceIndex < 0) continue;
             if (query.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
             var actual = Evaluate(LiveFacts.All[query.Fact], query.BuildArguments(query.Resource));
             // A fact that the node reports as unknown, without bounds, is never wrong.
-            if (Evaluate(snapshotFacts[query.Fact], query.BuildArguments(snapshotIndex)) is not { } reported) continue;
+            if (Evaluate(snapshotFacts[query.Fact], query.BuildArguments(snapshotResourceIndex)) is not { } reported) continue;
             var hasChangedSinceRequest = !Equals(actual, truthAtRequest.GetValueOrDefault(query.Text));
             if (hasChangedSinceRequest) continue;
             IsExercised = true;
@@ -68,7 +68,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
     }
 
     private bool MatchesTruth(
-        FactQuery query, object reported, object? actual, bool isWaiting) => (query.Name, reported) switch
+        FactQuery query, object reported, object? actual, bool hasWaitingPlan) => (query.Name, reported) switch
     {
         // The ground truth counts all failures, but a node only those since its start and the last expiry.
         ("failcount", int count) => count <= (int?)actual,
@@ -77,7 +77,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
             actual is NodeSet nodes && nodes.Contains(bounds.Certain) && bounds.Possible.Contains(nodes),
         // The ground truth is "stable" whenever no agent or device is being called. A node rightly reports "not
         // stable" while its plan waits, as between two retries, or while a fencing has yet to succeed.
-        ("stable", false) when isWaiting || fencing.IsFencingPending => true,
+        ("stable", false) when hasWaitingPlan || world.IsFencingPending => true,
         _ => reported.Equals(actual),
     };
 
@@ -85,7 +85,7 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth f
     {
         var members = snapshot.Details.View is { } view ? view.Nodes | view.Remotes : NodeSet.Of(queriedNode);
         // A fence device may still be working on a request that no node waits for any more.
-        var hasAbandonedCall = fencing is { IsFenceDeviceBusy: true, IsFencingPending: false };
+        var hasAbandonedCall = world is { IsFenceDeviceBusy: true, IsFencingPending: false };
         var answer = new StatusAnswer(
             query.Name, query.Node, query.Resource, snapshot, truth.Nodes - members, hasAbandonedCall);
         return StatusExemptions.Excuses(truth, answer);

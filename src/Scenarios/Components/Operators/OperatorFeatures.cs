@@ -89,8 +89,8 @@ internal static class OperatorFeatures
     {
         // The draft lists the members first, then the remote nodes. The first member is not chosen here. If there are
         // only two members and they are not configured as a pair, the second must stay too.
-        var firstRemovable = draft.Members.Length == 2 && !draft.IsPair ? 2 : 1;
-        var node = draft.OneOf(draft.Nodes.AsSpan(firstRemovable));
+        var firstRemovableIndex = draft.Members.Length == 2 && !draft.IsPair ? 2 : 1;
+        var node = draft.OneOf(draft.Nodes.AsSpan(firstRemovableIndex));
         if (draft.OneOf("by a file", "by commands", "by commands") == "by commands")
         {
             AddProcedure(draft, $"for: 5s..20s, remove-node: {node}");
@@ -104,11 +104,11 @@ internal static class OperatorFeatures
         }
 
         // The two remaining members can use two-node if each has one vote, and no device fences by a watchdog.
-        var canPair = draft.Members.Length == 3 && draft.Members.Contains(node)
+        var canBecomePair = draft.Members.Length == 3 && draft.Members.Contains(node)
             && draft.Members.All(each => each == node || draft.GetNodeSetting(each, "votes") is "" or "1")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>()
                 .All(device => device.TextOf("agent") != FencingDevice.WatchdogAgent);
-        var twoNodeOption = canPair ? $", two-node: {draft.OneOf("true", "true", "false")}" : "";
+        var twoNodeOption = canBecomePair ? $", two-node: {draft.OneOf("true", "true", "false")}" : "";
         draft.AddStep($"at: 3s..15s, for: 5s..20s, reconfigure: {{without: [{node}]{twoNodeOption}}}");
     }
 }

@@ -15,11 +15,11 @@ internal sealed class FailedMessageChecker
     private readonly HashSet<string> _unlimitedTexts = [];
 
     // The messages that may have used up their attempts, and those that an operator has asked to remove.
-    private readonly HashSet<ulong> _failedNumbers = [];
-    private readonly HashSet<ulong> _mayBeRemoved = [];
+    private readonly HashSet<ulong> _possiblyFailedNumbers = [];
+    private readonly HashSet<ulong> _removalRequestedNumbers = [];
 
     /// <summary>Whether the message must still be delivered.</summary>
-    public bool MustBeDelivered(ulong number) => !_failedNumbers.Contains(number) && !_mayBeRemoved.Contains(number);
+    public bool MustBeDelivered(ulong number) => !_possiblyFailedNumbers.Contains(number) && !_removalRequestedNumbers.Contains(number);
 
     public void OnPut(PutWithLimit put) => _attemptLimitByText[put.Text] = (ulong)put.Attempts;
 
@@ -32,7 +32,7 @@ internal sealed class FailedMessageChecker
     public void OnEditRequested(EditQueue edit)
     {
         if (edit.Retries) _retryCountByNumber[edit.Number] = _retryCountByNumber.GetValueOrDefault(edit.Number) + 1;
-        else _mayBeRemoved.Add(edit.Number);
+        else _removalRequestedNumbers.Add(edit.Number);
     }
 
     /// <summary>Records a committed retry or removal of a message. Returns the violation, or null.</summary>
@@ -40,7 +40,7 @@ internal sealed class FailedMessageChecker
     {
         if (edit.Retries)
         {
-            _failedNumbers.Remove(edit.Number);
+            _possiblyFailedNumbers.Remove(edit.Number);
             return null;
         }
 
@@ -61,7 +61,7 @@ internal sealed class FailedMessageChecker
         var hasLimit = _attemptLimitByText.TryGetValue(text, out var limit);
         // Each retry by an operator grants the limit anew, so every multiple of the limit may be the last attempt.
         var mayBeLastAttempt = hasLimit ? attempt % limit == 0 : attempt >= QueuedEntry.AttemptsBeforeBackoff;
-        if (mayBeLastAttempt) _failedNumbers.Add(number);
+        if (mayBeLastAttempt) _possiblyFailedNumbers.Add(number);
         return hasLimit && attempt > limit * (1 + _retryCountByNumber.GetValueOrDefault(number))
             ? $"gets attempt {attempt} at message {number}, whose limit is {limit}"
             : null;
@@ -88,7 +88,7 @@ internal sealed class FailedMessageChecker
             if (!hasFailed) continue;
             if (attempts == 0 || attempts % limit != 0)
                 return $"lists message {number} as failed after {attempts} attempts, and its limit is {limit}";
-            _failedNumbers.Add(number);
+            _possiblyFailedNumbers.Add(number);
         }
 
         return null;

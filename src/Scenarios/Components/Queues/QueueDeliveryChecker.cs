@@ -18,15 +18,15 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
     private readonly HashSet<(ulong Number, ulong Attempt)> _deliveredAttempts = [];
 
     // By message number: the highest attempt that was delivered.
-    private readonly Dictionary<ulong, ulong> _lastAttempts = [];
+    private readonly Dictionary<ulong, ulong> _highestAttemptByNumber = [];
 
     // The numbers of the messages whose finish the queue has confirmed.
-    private readonly HashSet<ulong> _finished = [];
+    private readonly HashSet<ulong> _finishedNumbers = [];
     private readonly FailedMessageChecker _failureChecker = new();
     private readonly StrictOrderChecker _orderChecker = new();
 
     // The numbers of the messages that a worker has asked to finish. A lost worker may never receive the confirmation.
-    private readonly HashSet<ulong> _mayBeFinished = [];
+    private readonly HashSet<ulong> _finishRequestedNumbers = [];
 
     protected override User? CreateClientState(Message firstMessage) => firstMessage switch
     {
@@ -48,7 +48,7 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
             from message in _numberByText
             let number = message.Value
             where _queueByText[message.Key] == client.Queue
-            where !_mayBeFinished.Contains(number) && _failureChecker.MustBeDelivered(number)
+            where !_finishRequestedNumbers.Contains(number) && _failureChecker.MustBeDelivered(number)
             where Clients.All(worker => worker.CurrentMessage?.Number != number)
             orderby number
             select $"message {number} of '{client.Queue}'";
@@ -101,12 +101,12 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
                 return CheckDelivery(client, message) ?? _failureChecker.Check(message)
                     ?? _orderChecker.CheckDelivery(client.Queue, message);
             case FinishInQueue when client.CurrentMessage is { } message:
-                _mayBeFinished.Add(message.Number);
+                _finishRequestedNumbers.Add(message.Number);
                 return null;
             case QueueTold when openRequest is FinishInQueue && client.CurrentMessage is { } message:
                 // The queue has confirmed the finish.
-                var isFirstFinish = _finished.Add(message.Number);
-                return isFirstFinish && _lastAttempts[message.Number] == message.Attempt
+                var isFirstFinish = _finishedNumbers.Add(message.Number);
+                return isFirstFinish && _highestAttemptByNumber[message.Number] == message.Attempt
                     ? null
                     : $"finishes message {message.Number}, which another worker has got after it";
             default:
@@ -129,9 +129,9 @@ internal sealed class QueueDeliveryChecker(IProgramTruth truth) : ClientChecker<
         var isFirstDelivery = _deliveredAttempts.Add((number, attempt));
         if (!isFirstDelivery) return $"gets message {number}, and another worker does too";
         // A slow node may deliver an earlier attempt late.
-        if (attempt < _lastAttempts.GetValueOrDefault(number)) return CheckMessageNumber(text, number);
-        _lastAttempts[number] = attempt;
-        return _finished.Contains(number)
+        if (attempt < _highestAttemptByNumber.GetValueOrDefault(number)) return CheckMessageNumber(text, number);
+        _highestAttemptByNumber[number] = attempt;
+        return _finishedNumbers.Contains(number)
             ? $"gets message {number} after it was finished"
             : CheckMessageNumber(text, number);
     }

@@ -43,9 +43,9 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
         var isPair = AreHalvesOfPair(leftView, rightView) || AreHalvesOfPair(rightView, leftView);
         var isFencedPair = isPair && truth.Cluster.Properties is { FencingEnabled: true, StartupFencing: true };
         if (isFencedPair
-            && truth.GetSimulatorTruthOrSkip("that only one half of a pair takes the other for off") is { } exact)
+            && truth.GetSimulatorTruthOrSkip("that only one half of a pair takes the other for off") is { } simulator)
         {
-            if (!MayActAlone(exact, left, right) || !MayActAlone(exact, right, left)) return null;
+            if (!MayActAlone(simulator, left, right) || !MayActAlone(simulator, right, left)) return null;
             return $"{truth.Cluster.NamesOf(NodeSet.Of(left) + right)} both have quorum, and each takes the "
                 + "other for off";
         }
@@ -60,8 +60,8 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
     /// Returns whether one node of a pair may act for the cluster: it considers its peer off, and has itself neither
     /// been fenced, nor lost its storage, nor left.
     /// </summary>
-    private static bool MayActAlone(IServiceTruth exact, NodeId node, NodeId peer) =>
-        exact.KnownOffOn(node).Contains(peer) && !exact.Fenced(node) && exact.HasStorage(node) && !exact.IsLetGo(node);
+    private static bool MayActAlone(IServiceTruth simulator, NodeId node, NodeId peer) =>
+        simulator.KnownOffOn(node).Contains(peer) && !simulator.Fenced(node) && simulator.HasStorage(node) && !simulator.IsLetGo(node);
 
     /// <summary>
     /// Returns whether the views are the two halves of a two-node cluster. This is judged by the revision of the

@@ -130,14 +130,14 @@ internal static class QuorumRuleFeatures
     /// </summary>
     private static void AddRuleChange(ScenarioDraft draft)
     {
-        var canPair = draft.Members.Length == 2 && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")
+        var canBecomePair = draft.Members.Length == 2 && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().All(IsFitForPair);
         var otherSection =
             draft.OneOf([.. Rules.Where(rule => rule.Fits(draft)).Select(rule => FormatQuorumSection(draft, rule))]);
-        var next = HasRule(draft)
-            ? draft.OneOf(otherSection, "{}", canPair ? "{two-node: true}" : otherSection)
+        var nextQuorumSection = HasRule(draft)
+            ? draft.OneOf(otherSection, "{}", canBecomePair ? "{two-node: true}" : otherSection)
             : otherSection;
-        draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{quorum: {next}}}");
+        draft.AddStep($"at: 3s..25s, {draft.OneOf("for: 1s..15s, ", "")}reconfigure: {{quorum: {nextQuorumSection}}}");
     }
 
     /// <summary>
@@ -208,10 +208,10 @@ internal static class QuorumRuleFeatures
     private static void AddChangeOfWitness(ScenarioDraft draft)
     {
         var nodes = ShuffleMembers(draft);
-        var next = draft.OneOf("disk: {device: /dev/qd}", "device: {host: referee}");
+        var nextWitness = draft.OneOf("disk: {device: /dev/qd}", "device: {host: referee}");
         draft.AddStep("at: 120s, power-on: all");
         if (nodes.Length > 2) draft.AddStep($"at: 170s, power-off: {nodes[0]}");
-        draft.AddStep($"at: 220s, reconfigure: {{quorum: {{{next}}}}}");
+        draft.AddStep($"at: 220s, reconfigure: {{quorum: {{{nextWitness}}}}}");
         draft.AddStep(
             $"when: 'at_change({nodes[^1]})', from: 220s, until: 225s, after: 0ms..25ms, "
             + $"kill: {{node: {nodes[^1]}, down-for: 100ms..1s}}");
@@ -235,10 +235,10 @@ internal static class QuorumRuleFeatures
     private static void AddClusterCopy(ScenarioDraft draft)
     {
         // Only an arbiter has a host. With a quorum disk, the copy is always restored from a backup.
-        var how =
+        var copyMethod =
             FindWitnessSection(draft)?.Find("host") is null ? "restored" : draft.OneOf("cloned", "cloned", "restored");
         draft.AddStep("at: 120s, power-on: all");
-        draft.AddStep($"at: 180s, for: 60s, copy-cluster: {how}");
+        draft.AddStep($"at: 180s, for: 60s, copy-cluster: {copyMethod}");
         draft.AddStep($"at: 200s..215s, power-off: {FormatList(draft.Members[..(draft.Members.Length / 2)])}");
     }
 

@@ -31,7 +31,7 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     // founders have no majority when counted by zones. Only ZonesNotStoredExemption needs this.
     private bool _wasFoundedWithoutZones;
 
-    private QuorumHistory History => truth.Exemptions.Quorums;
+    private QuorumHistory Quorums => truth.Exemptions.Quorums;
 
     /// <summary>
     /// Records and checks each new quorate view. Outside the simulator it only records them, because only the simulator
@@ -57,10 +57,10 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     private string? RecordAndCheck(View view)
     {
         // Null if nothing is to be checked: the cluster has no rule that moves quorum, or this is not the simulator.
-        var exact = History.HasQuorumRules
+        var simulator = Quorums.HasQuorumRules
             ? truth.GetSimulatorTruthOrSkip("that quorum moves only as its rules allow")
             : null;
-        if (exact is not null && IndexOf(view) < 0)
+        if (simulator is not null && FindIndexInHistory(view) < 0)
         {
             var forgotten = _views.Find(each => IsForgotten(each, view));
             if (forgotten is not null && !IsForgettingExcused())
@@ -68,12 +68,12 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
         }
 
         if (InsertIfNew(view) is not { } index) return null;
-        if (exact is null) return null;
+        if (simulator is null) return null;
 
-        var isQuorumJustified = IsEntitledToQuorum(index, truth.Cluster, exact.Witness)
+        var isQuorumJustified = IsEntitledToQuorum(index, truth.Cluster, simulator.Witness)
             || VotesInTransitionExemption.ExcusesQuorum(
-                exact, view, file => IsEntitledToQuorum(index, file, exact.Witness))
-            || ZonesNotStoredExemption.Excuses(exact, view, _wasFoundedWithoutZones);
+                simulator, view, file => IsEntitledToQuorum(index, file, simulator.Witness))
+            || ZonesNotStoredExemption.Excuses(simulator, view, _wasFoundedWithoutZones);
         if (!isQuorumJustified) return $"{Describe(view)} has quorum, which no rule gives it";
 
         // The view must share a member with its predecessor in the history, and with its successor.
@@ -84,9 +84,9 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     /// <summary>Whether quorum has passed from one of the two views to the other, through common members.</summary>
     public bool AreConnected(View first, View second)
     {
-        if (!History.HasQuorumRules) return false;
-        var from = IndexOf(first);
-        var to = IndexOf(second);
+        if (!Quorums.HasQuorumRules) return false;
+        var from = FindIndexInHistory(first);
+        var to = FindIndexInHistory(second);
         // A negative index means that one of the views is not in the history, which counts as a break in the chain.
         for (var i = Math.Min(from, to); i < Math.Max(from, to); i++)
             if (i < 0 || !_views[i].Nodes.Overlaps(_views[i + 1].Nodes))
@@ -100,15 +100,15 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     /// Returns the view's index in the history, or -1. Members and disks are compared too, because a reinstalled
     /// cluster reuses view ids.
     /// </summary>
-    private int IndexOf(View view) => _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes
+    private int FindIndexInHistory(View view) => _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes
         && view.Nodes.Where(node => GetDiskNumber(each, node) != GetDiskNumber(view, node)).IsEmpty);
 
     /// <returns>The index at which the view was inserted; null if it was already known.</returns>
     private int? InsertIfNew(View view)
     {
-        if (IndexOf(view) >= 0) return null;
+        if (FindIndexInHistory(view) >= 0) return null;
         if (_views.Count == MaxViews) _views.RemoveAt(0);
-        if (History.WasRecovered) _recoveriesBefore[view.Id] = History.RecoveryCount;
+        if (Quorums.WasRecovered) _recoveriesBefore[view.Id] = Quorums.RecoveryCount;
 
         _views.RemoveAll(each => IsForgotten(each, view));
         var index = _views.FindLastIndex(each => each.Id.Packed <= view.Id.Packed) + 1;
@@ -144,7 +144,7 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
         var isRecoveryBetween =
             _recoveriesBefore.GetValueOrDefault(earlier.Id) != _recoveriesBefore.GetValueOrDefault(later.Id);
         if (SurvivorGivenUpExemption.ExcusesGap(truth, earlier, later, isRecoveryBetween)) return null;
-        var isPair = (earlier.Nodes | later.Nodes).Count == 2 && History.ExpectedWinners is { MayBeTwoNode: true };
+        var isPair = (earlier.Nodes | later.Nodes).Count == 2 && Quorums.ExpectedWinners is { MayBeTwoNode: true };
         return SplitPairExemption.Excuses(truth, isPair)
             ? null
             : $"quorum passes from {Describe(earlier)} to {Describe(later)}, which have no member in common";
@@ -169,7 +169,7 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
 
         // Before a planned leave, an earlier view may have handed its deciding vote (that of the witness or of the
         // tie-breaker node) to members of this view.
-        var wasHandedOver = History.ExpectedWinners?.Handovers.HoldsHandedOverVote(view, file) == true;
+        var wasHandedOver = Quorums.ExpectedWinners?.Handovers.HoldsHandedOverVote(view, file) == true;
         if (rules.Witness is not null)
         {
             // A witness breaks only ties, except for an arbiter with the algorithm lms ("last man standing").

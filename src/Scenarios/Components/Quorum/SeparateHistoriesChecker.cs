@@ -19,10 +19,10 @@ internal sealed class SeparateHistoriesChecker(IServiceTruth truth)
         foreach (var node in truth.Cluster.MemberNodes)
         {
             ref var store = ref _stores[node.Index];
-            var cluster = truth.GetClusterId(node);
+            var clusterId = truth.GetClusterId(node);
             var incarnation = truth.LifeOf(node);
-            if ((store.Cluster, store.Incarnation) != (cluster, incarnation)) store = (cluster, incarnation, truth.Now);
-            if (cluster != 0 && truth.Quorate(node) && IsKnownToPeers(node)) settledNodes += node;
+            if ((store.Cluster, store.Incarnation) != (clusterId, incarnation)) store = (clusterId, incarnation, truth.Now);
+            if (clusterId != 0 && truth.Quorate(node) && IsKnownToPeers(node)) settledNodes += node;
         }
 
         foreach (var node in settledNodes)

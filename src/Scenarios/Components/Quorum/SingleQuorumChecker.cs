@@ -31,10 +31,10 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
     private readonly long?[] _lastQuorateAt = new long?[truth.Cluster.Nodes.Count];
 
     // The nodes that had quorum at the previous check.
-    private NodeSet _quorate;
+    private NodeSet _previouslyQuorate;
 
     private readonly DisjointPartitionsChecker _partitions = new(truth);
-    private readonly ZoneStartChecker _scopedStarts = new(truth);
+    private readonly ZoneStartChecker _zoneStartChecker = new(truth);
     private readonly SeparateHistoriesChecker _histories = new(truth);
 
     public Aspect Judges => Aspect.Views | Aspect.Fencing | Aspect.Resources;
@@ -48,7 +48,7 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
         // A cluster that has had other quorum rules may have nodes that still run a file with wait-for-all.
         var mayNeedWaitForAll = hasWaitForAll || truth.Exemptions.Quorums.HasQuorumRules;
         if (mayNeedWaitForAll && FindWaitForAllViolation() is { } violation) return violation;
-        if (_scopedStarts.Check() is { } start) return start;
+        if (_zoneStartChecker.Check() is { } zoneViolation) return zoneViolation;
         return FindStartWithoutQuorum() ?? _histories.Check() ?? _partitions.Look();
     }
 
@@ -61,18 +61,18 @@ internal sealed class SingleQuorumChecker(IServiceTruth truth) : IChecker
         foreach (var node in truth.Cluster.AllNodes)
         {
             // A node that has lost quorum since the previous check had it until now.
-            if (_quorate.Contains(node) || truth.Quorate(node)) _lastQuorateAt[node.Index] = truth.Now;
-            _quorate = truth.Quorate(node) ? _quorate + node : _quorate - node;
+            if (_previouslyQuorate.Contains(node) || truth.Quorate(node)) _lastQuorateAt[node.Index] = truth.Now;
+            _previouslyQuorate = truth.Quorate(node) ? _previouslyQuorate + node : _previouslyQuorate - node;
         }
 
-        foreach (var i in truth.ChangedResources)
+        foreach (var resourceIndex in truth.ChangedResources)
         {
-            var startingNode = FindNodeStartingWithoutQuorum(truth.Resource(i));
-            var offender = startingNode ?? FindNodeStartingWithoutQuorum(truth.Promotion(i));
+            var startingNode = FindNodeStartingWithoutQuorum(truth.Resource(resourceIndex));
+            var offender = startingNode ?? FindNodeStartingWithoutQuorum(truth.Promotion(resourceIndex));
             if (offender is not { } node) continue;
             if (QuorumIgnoredExemption.Excuses(truth)) continue;
             var verb = startingNode is null ? "promotes" : "starts";
-            return $"{truth.Cluster.NameOf(node)} {verb} {truth.Cluster.Resources[i].Id} without quorum";
+            return $"{truth.Cluster.NameOf(node)} {verb} {truth.Cluster.Resources[resourceIndex].Id} without quorum";
         }
 
         return null;

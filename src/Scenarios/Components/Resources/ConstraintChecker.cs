@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 /// recent revisions apply.
 /// </summary>
 /// <remarks>
-/// Each <c>Find…</c> method returns the reason why an action is wrong, or null. An <see cref="InRole"/> is a resource
+/// Each <c>Find…</c> method returns the reason why an action is wrong, or null. An <see cref="ResourceInRole"/> is a resource
 /// in any role, or in the promoted one. In a dependency, <c>First</c> must run before <c>Then</c>. An action's
 /// <c>Order</c> is the coordinator's request for it.
 /// </remarks>
@@ -20,7 +20,7 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     private readonly UnseenChangeExemption _unseenChange = new(truth);
     private readonly LeftAloneExemption _leftAlone = new(truth);
     private readonly List<(ClusterConfiguration File, long ReplacedAt)> _replacedFiles = [];
-    private ClusterConfiguration _newest = truth.Cluster;
+    private ClusterConfiguration _newestFile = truth.Cluster;
 
     public Aspect Judges => Aspect.Resources | Aspect.Raised;
 
@@ -28,70 +28,70 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
 
     /// <summary>The recently replaced files, the newest one, and those that the nodes run.</summary>
     private IEnumerable<ClusterConfiguration> RecentFiles => _replacedFiles.Select(each => each.File)
-        .Append(_newest)
+        .Append(_newestFile)
         .Concat(truth.Nodes.Select(GetFileAppliedOn));
 
     public string? Look()
     {
-        if (!ReferenceEquals(_newest, truth.Cluster)) _replacedFiles.Add((_newest, truth.Now));
-        _newest = truth.Cluster;
+        if (!ReferenceEquals(_newestFile, truth.Cluster)) _replacedFiles.Add((_newestFile, truth.Now));
+        _newestFile = truth.Cluster;
         if (_replacedFiles is [var oldest, ..] && !truth.Exemptions.Settling.IsRecent(oldest.ReplacedAt))
             _replacedFiles.RemoveAt(0);
         _unseenChange.Observe();
         _leftAlone.RecordMissingTickets();
-        foreach (var begun in truth.NewlyStartedActions)
+        foreach (var startedAction in truth.NewlyStartedActions)
         {
-            var violation = FindViolation(begun);
+            var violation = FindViolation(startedAction);
             if (violation is not null)
-                return $"{_newest.NameOf(begun.Node)} gets the {begun.Action.Word()} of "
-                    + $"{_newest.Resources[begun.Resource].Id}, although {violation}";
+                return $"{_newestFile.NameOf(startedAction.Node)} gets the {startedAction.Action.Word()} of "
+                    + $"{_newestFile.Resources[startedAction.Resource].Id}, although {violation}";
         }
 
         return null;
     }
 
     private ClusterConfiguration GetFileAppliedOn(NodeId node) =>
-        truth.Revisions.ElementAtOrDefault(truth.ChangeOn(node)) ?? _newest;
+        truth.Revisions.ElementAtOrDefault(truth.ChangeOn(node)) ?? _newestFile;
 
-    private string? FindViolation(StartedAction begun)
+    private string? FindViolation(StartedAction startedAction)
     {
-        if (begun.Action is AgentAction.Stop or AgentAction.Demote)
-            return FindRunningDependent(begun) ?? FindUndemotedPrimary(begun) ?? FindMissingNotification(begun);
-        var subject = new InRole(begun.Resource, IsPromoted: begun.Action is AgentAction.Promote);
-        return FindMissingPrerequisite(begun, subject)
-            ?? FindAntiColocationConflict(begun, subject)
-            ?? FindBan(begun)
-            ?? FindCapacityShortage(begun);
+        if (startedAction.Action is AgentAction.Stop or AgentAction.Demote)
+            return FindRunningDependent(startedAction) ?? FindUndemotedPrimary(startedAction) ?? FindMissingNotification(startedAction);
+        var startingRole = new ResourceInRole(startedAction.Resource, IsPromoted: startedAction.Action is AgentAction.Promote);
+        return FindMissingPrerequisite(startedAction, startingRole)
+            ?? FindAntiColocationConflict(startedAction, startingRole)
+            ?? FindBan(startedAction)
+            ?? FindCapacityShortage(startedAction);
     }
 
     /// <summary>Returns whether the node began the action without a request from the coordinator.</summary>
-    private static bool IsBegunByNodeItself(StartedAction begun) => begun.Order.At == 0;
+    private static bool IsBegunByNodeItself(StartedAction startedAction) => startedAction.Order.At == 0;
 
     /// <summary>
     /// Reports an action that a node began by itself without notifying the agent. Notifications that the coordinator
     /// must send are not checked here, but through the scenario fact <c>missed_news</c>.
     /// </summary>
-    private static string? FindMissingNotification(StartedAction begun) =>
-        begun.IsUnannounced && IsBegunByNodeItself(begun) ? "its agent was not notified of that" : null;
+    private static string? FindMissingNotification(StartedAction startedAction) =>
+        startedAction.IsUnannounced && IsBegunByNodeItself(startedAction) ? "its agent was not notified of that" : null;
 
     /// <summary>
     /// Reports a resource that must run before this one, and does not run on enough nodes or on this node.
     /// </summary>
-    private string? FindMissingPrerequisite(StartedAction begun, InRole subject)
+    private string? FindMissingPrerequisite(StartedAction startedAction, ResourceInRole startingRole)
     {
-        foreach (var dependency in GetConstraintsInAllFiles(file => file.PrerequisitesByResource[subject.Resource]))
+        foreach (var dependency in GetConstraintsInAllFiles(file => file.PrerequisitesByResource[startingRole.Resource]))
         {
             // A migrating resource is already running.
-            if (dependency.Then != subject || begun.Action == AgentAction.MigrateTo) continue;
-            var present = dependency.First.GetTruth(truth).PresentOn;
-            if (IsMet(present)) continue;
-            if (_unseenChange.ExcusesMissingPrerequisite(begun.Order, dependency.First.Resource, present, IsMet))
+            if (dependency.Then != startingRole || startedAction.Action == AgentAction.MigrateTo) continue;
+            var prerequisiteNodes = dependency.First.GetTruth(truth).PresentOn;
+            if (IsMet(prerequisiteNodes)) continue;
+            if (_unseenChange.ExcusesMissingPrerequisite(startedAction.Order, dependency.First.Resource, prerequisiteNodes, IsMet))
                 continue;
-            return $"it follows {dependency.First.Describe(_newest)}, which is "
-                + (present.IsEmpty ? "on no node" : $"only on {_newest.NamesOf(present)}");
+            return $"it follows {dependency.First.Describe(_newestFile)}, which is "
+                + (prerequisiteNodes.IsEmpty ? "on no node" : $"only on {_newestFile.NamesOf(prerequisiteNodes)}");
 
             bool IsMet(NodeSet nodes) =>
-                nodes.Count >= dependency.MinInstances && (!dependency.IsLocal || nodes.Contains(begun.Node));
+                nodes.Count >= dependency.MinInstances && (!dependency.IsLocal || nodes.Contains(startedAction.Node));
         }
 
         return null;
@@ -101,29 +101,29 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     /// Finds a running resource that depends on the one being stopped or demoted. As in Pacemaker, a resource that
     /// needs any one instance of a clone may keep running while the instances restart.
     /// </summary>
-    private string? FindRunningDependent(StartedAction begun)
+    private string? FindRunningDependent(StartedAction startedAction)
     {
-        foreach (var dependency in GetConstraintsInAllFiles(file => file.DependentsByResource[begun.Resource]))
+        foreach (var dependency in GetConstraintsInAllFiles(file => file.DependentsByResource[startedAction.Resource]))
         {
             var prerequisite = dependency.First.GetTruth(truth);
-            var thisNode = NodeSet.Of(begun.Node);
+            var thisNode = NodeSet.Of(startedAction.Node);
             // A demotion harms only a dependent that needs the promoted role.
-            var isHarmlessDemotion = begun.Action == AgentAction.Demote && !dependency.First.IsPromoted;
+            var isHarmlessDemotion = startedAction.Action == AgentAction.Demote && !dependency.First.IsPromoted;
             if (isHarmlessDemotion || !prerequisite.PresentOn.Contains(thisNode)) continue;
             var isOnlyInstance =
-                _newest.Resources[begun.Resource].CloneOptions is null && prerequisite.ActiveOn == thisNode;
+                _newestFile.Resources[startedAction.Resource].CloneOptions is null && prerequisite.ActiveOn == thisNode;
             var dependent = dependency.Then.GetTruth(truth);
             // A local dependency concerns this node. Any other concerns all nodes, if this is the only instance.
-            var remoteScope = isOnlyInstance ? truth.Nodes : NodeSet.Empty;
-            var affectedNodes = dependency.IsLocal ? thisNode : remoteScope;
+            var nonLocalAffectedNodes = isOnlyInstance ? truth.Nodes : NodeSet.Empty;
+            var affectedNodes = dependency.IsLocal ? thisNode : nonLocalAffectedNodes;
             // An instance counts as demoted once its agent has recorded the demotion, even if the role continues.
             var dependentNodes = (dependent.PresentOn - dependent.DemotedOnRecord) & affectedNodes;
             foreach (var node in dependentNodes)
             {
-                if (IsExcused(begun, dependency.Then, node)) continue;
-                if (dependency.First.IsPromoted && _unseenChange.ExcusesUnnoticedRole(prerequisite, begun.Node))
+                if (IsExcused(startedAction, dependency.Then, node)) continue;
+                if (dependency.First.IsPromoted && _unseenChange.ExcusesUnnoticedRole(prerequisite, startedAction.Node))
                     continue;
-                return $"{dependency.Then.Describe(_newest)} depends on it and runs on {_newest.NameOf(node)}";
+                return $"{dependency.Then.Describe(_newestFile)} depends on it and runs on {_newestFile.NameOf(node)}";
             }
         }
 
@@ -134,79 +134,79 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     /// Reports a replica of a disabled clone that is stopped before its primary is demoted. Synchronous replication
     /// needs the replicas until then.
     /// </summary>
-    private string? FindUndemotedPrimary(StartedAction begun)
+    private string? FindUndemotedPrimary(StartedAction startedAction)
     {
-        var group = GetGroup(begun.Resource);
-        var promotedRole = truth.Promotion(begun.Resource);
-        var isStopAfterDisable = begun.Action == AgentAction.Stop && truth.DisabledSince(group) < truth.Now;
-        if (!isStopAfterDisable || IsBegunByNodeItself(begun) || promotedRole.StartedOn.Contains(begun.Node))
+        var group = GetGroup(startedAction.Resource);
+        var promotedRole = truth.Promotion(startedAction.Resource);
+        var isStopAfterDisable = startedAction.Action == AgentAction.Stop && truth.DisabledSince(group) < truth.Now;
+        if (!isStopAfterDisable || IsBegunByNodeItself(startedAction) || promotedRole.StartedOn.Contains(startedAction.Node))
             return null;
 
         // This is a replica that the coordinator stops after a disable. Look for a primary that is not demoted yet.
-        var relatedGroups = RelatedGroups.Find(group, _newest);
+        var relatedGroups = RelatedGroups.Find(group, _newestFile);
         foreach (var node in promotedRole.ActiveOn - promotedRole.DemotedOnRecord)
         {
-            if (StaleDecisionExemption.ExcusesOrder(truth, begun.Order)
+            if (StaleDecisionExemption.ExcusesOrder(truth, startedAction.Order)
                 || _unseenChange.ExcusesDisturbed(relatedGroups))
                 continue;
             var isAnyRelatedGroupExcused =
-                relatedGroups.Exists(each => IsExcused(begun, new InRole(each.Members[0].Index), node));
+                relatedGroups.Exists(each => IsExcused(startedAction, new ResourceInRole(each.Members[0].Index), node));
             if (isAnyRelatedGroupExcused) continue;
-            return $"its primary on {_newest.NameOf(node)} has yet to be demoted";
+            return $"its primary on {_newestFile.NameOf(node)} has yet to be demoted";
         }
 
         return null;
     }
 
     /// <summary>Reports a resource on the same node that a negative colocation must keep apart from this one.</summary>
-    private string? FindAntiColocationConflict(StartedAction begun, InRole subject)
+    private string? FindAntiColocationConflict(StartedAction startedAction, ResourceInRole startingRole)
     {
         foreach (var (dependent, primary, isTogether) in GetConstraintsInAllFiles(
-            file => file.ColocationsByResource[subject.Resource]))
+            file => file.ColocationsByResource[startingRole.Resource]))
         {
-            if (isTogether || (dependent != subject && primary != subject)) continue;
-            var rival = dependent == subject ? primary : dependent;
+            if (isTogether || (dependent != startingRole && primary != startingRole)) continue;
+            var rival = dependent == startingRole ? primary : dependent;
             var isRivalHere =
-                (rival.GetTruth(truth).ActiveOn - rival.GetTruth(truth).DemotedOnRecord).Contains(begun.Node);
-            if (isRivalHere && !IsExcused(begun, rival, begun.Node))
-                return $"{rival.Describe(_newest)} runs there, with which it must not share a node";
+                (rival.GetTruth(truth).ActiveOn - rival.GetTruth(truth).DemotedOnRecord).Contains(startedAction.Node);
+            if (isRivalHere && !IsExcused(startedAction, rival, startedAction.Node))
+                return $"{rival.Describe(_newestFile)} runs there, with which it must not share a node";
         }
         return null;
     }
 
-    private string? FindBan(StartedAction begun)
+    private string? FindBan(StartedAction startedAction)
     {
-        if (begun.Action == AgentAction.Promote) return null;
+        if (startedAction.Action == AgentAction.Promote) return null;
         var isBanned =
             RecentFiles.All(
-                file => NodeLocationRules.Forbids(file, file.Groups[GetGroup(begun.Resource).Index], begun.Node));
+                file => NodeLocationRules.Forbids(file, file.Groups[GetGroup(startedAction.Resource).Index], startedAction.Node));
         return isBanned ? "the file bans it from that node" : null;
     }
 
     /// <summary>Reports a start for which the node lacks the capacity, according to every recent file.</summary>
-    private string? FindCapacityShortage(StartedAction begun)
+    private string? FindCapacityShortage(StartedAction startedAction)
     {
-        if (begun.Action == AgentAction.Promote || _newest.Resources[begun.Resource].Utilization.Count == 0)
+        if (startedAction.Action == AgentAction.Promote || _newestFile.Resources[startedAction.Resource].Utilization.Count == 0)
             return null;
-        IsExercised |= _newest.Properties.PlacementStrategy != PlacementStrategy.Default;
-        var others = Enumerable.Range(0, truth.ResourceCount)
-            .Where(each => each != begun.Resource && truth.ActiveOn(each).Contains(begun.Node)).ToList();
-        if (RecentFiles.Any(file => Fits(file, others))) return null;
-        return _unseenChange.ExcusesCapacityShortage(begun, others, seen => RecentFiles.Any(file => Fits(file, seen)))
+        IsExercised |= _newestFile.Properties.PlacementStrategy != PlacementStrategy.Default;
+        var resourcesOnNode = Enumerable.Range(0, truth.ResourceCount)
+            .Where(each => each != startedAction.Resource && truth.ActiveOn(each).Contains(startedAction.Node)).ToList();
+        if (RecentFiles.Any(file => Fits(file, resourcesOnNode))) return null;
+        return _unseenChange.ExcusesCapacityShortage(startedAction, resourcesOnNode, knownResources => RecentFiles.Any(file => Fits(file, knownResources)))
             ? null
             : "what runs there leaves too little capacity";
 
         // The default placement strategy ignores capacities.
         bool Fits(ClusterConfiguration file, List<int> otherResources) =>
             file.Properties.PlacementStrategy == PlacementStrategy.Default
-            || file.Resources[begun.Resource].Utilization
+            || file.Resources[startedAction.Resource].Utilization
                 .All(requirement => HasRoomFor(file, otherResources, requirement.Key, requirement.Value));
 
         bool HasRoomFor(ClusterConfiguration file, List<int> otherResources, string name, long requiredAmount)
         {
             if (requiredAmount <= 0) return true;
             var usedAmount = otherResources.Sum(each => AmountOf(file.Resources[each].Utilization, name));
-            return requiredAmount + usedAmount <= AmountOf(file.Nodes[begun.Node.Index].Utilization, name);
+            return requiredAmount + usedAmount <= AmountOf(file.Nodes[startedAction.Node.Index].Utilization, name);
         }
 
         static long AmountOf(IReadOnlyList<KeyValuePair<string, int>> amounts, string name) =>
@@ -216,17 +216,17 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     /// <summary>
     /// Whether an exemption explains why the cluster could not first stop the other instance on that node.
     /// </summary>
-    private bool IsExcused(StartedAction begun, InRole other, NodeId node) =>
-        _unseenChange.ExcusesHiddenInstance(begun.Order, other.Resource, node)
-        || OutOfReachExemption.Excuses(truth, begun, node)
-        || _leftAlone.Excuses(begun, other, node, RecentFiles);
+    private bool IsExcused(StartedAction startedAction, ResourceInRole other, NodeId node) =>
+        _unseenChange.ExcusesHiddenInstance(startedAction.Order, other.Resource, node)
+        || OutOfReachExemption.Excuses(truth, startedAction, node)
+        || _leftAlone.Excuses(startedAction, other, node, RecentFiles);
 
     /// <summary>
     /// Returns the selected constraints that every recent file has. Finding one marks the checker as exercised.
     /// </summary>
     private IEnumerable<T> GetConstraintsInAllFiles<T>(Func<PlacementRequirements, IEnumerable<T>> select)
     {
-        foreach (var constraint in select(PlacementRequirements.ForCluster(_newest)))
+        foreach (var constraint in select(PlacementRequirements.ForCluster(_newestFile)))
         {
             if (!RecentFiles.All(file => select(PlacementRequirements.ForCluster(file)).Contains(constraint))) continue;
             IsExercised = true;
@@ -235,5 +235,5 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     }
 
     private ResourceGroup GetGroup(int resource) =>
-        _newest.Groups[_newest.FindGroupWith(_newest.Resources[resource].Id)];
+        _newestFile.Groups[_newestFile.FindGroupWith(_newestFile.Resources[resource].Id)];
 }

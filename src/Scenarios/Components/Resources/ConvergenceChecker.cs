@@ -19,8 +19,8 @@ namespace Ocf.Scenarios;
 /// </remarks>
 internal sealed class ConvergenceChecker(ITruth truth) : IChecker
 {
-    private readonly WorkingCoreFinder _core = new(truth);
-    private readonly RecoveryDeadlineExtension _recovery = new(truth);
+    private readonly WorkingCoreFinder _coreFinder = new(truth);
+    private readonly RecoveryDeadlineExtension _deadlineExtension = new(truth);
 
     // With shutdown-lock: the nodes that may have left cleanly at some time, and so may hold a lock.
     private NodeSet _mayHoldLock;
@@ -32,20 +32,20 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     public string? Look()
     {
         if (!truth.Cluster.Properties.ShutdownLock) return null;
-        var exact = truth.GetSimulatorTruthOrSkip("which nodes hold a shutdown lock");
+        var simulator = truth.GetSimulatorTruthOrSkip("which nodes hold a shutdown lock");
         // Outside the simulator, nobody knows which nodes have left cleanly, so all of them count.
-        _mayHoldLock |= truth.Cluster.AllNodes.Where(node => exact?.IsLetGo(node) != false);
+        _mayHoldLock |= truth.Cluster.AllNodes.Where(node => simulator?.IsLetGo(node) != false);
         return null;
     }
 
     public string? Missing()
     {
-        var missing = FindUnmetCondition(truth.Cluster.Groups);
-        IsExercised = missing is null && _core.IsQuorumPossible() && !IsHeldByMaintenance();
-        return missing;
+        var problem = FindUnmetCondition(truth.Cluster.Groups);
+        IsExercised = problem is null && _coreFinder.IsQuorumPossible() && !IsHeldByMaintenance();
+        return problem;
     }
 
-    public string? Overdue(TimeSpan waited) => _recovery.FindOverdue(waited, FindUnmetCondition);
+    public string? Overdue(TimeSpan waited) => _deadlineExtension.FindOverdue(waited, FindUnmetCondition);
 
     /// <summary>
     /// Returns whether maintenance limits this check: it covers the whole cluster, or a node with an instance that
@@ -62,21 +62,21 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     /// <summary>Decides which nodes must work together, and returns the first condition that they miss.</summary>
     private string? FindUnmetCondition(IEnumerable<ResourceGroup> groups)
     {
-        if (!_core.IsQuorumPossible()) return null;
-        var core = _core.Find();
-        if (!core.IsEmpty && _core.TryFindDegraded(core, out var degraded))
+        if (!_coreFinder.IsQuorumPossible()) return null;
+        var core = _coreFinder.Find();
+        if (!core.IsEmpty && _coreFinder.IsDegradedSetUnambiguous(core, out var degraded))
             return FindUnmetConditionOfCore(core, degraded, groups);
 
         // There is no clear core, so several views could be right. Judge the one that the cluster has chosen.
         var actualMembers = truth.Members();
-        var missing = "the nodes have not come together in one view with quorum";
+        var problem = "the nodes have not come together in one view with quorum";
         if (!actualMembers.Where(truth.Quorate).IsEmpty)
         {
             var actualCore = actualMembers | truth.RemoteNodes.Where(truth.Quorate);
-            missing = FindUnmetConditionOfCore(actualCore, NodeSet.Empty, groups);
+            problem = FindUnmetConditionOfCore(actualCore, NodeSet.Empty, groups);
         }
 
-        return missing is null || UnclearCoreExemption.Excuses(truth, _core) ? null : missing;
+        return problem is null || UnclearCoreExemption.Excuses(truth, _coreFinder) ? null : problem;
     }
 
     /// <summary>Checks, in this order, that the core has one view, has quorum, and runs the right resources.</summary>
@@ -96,16 +96,16 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
                 return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
         if (truth.Cluster.Properties.MaintenanceMode) return null;
         var coordinator = truth.ViewOf(members.Lowest)?.Coordinator ?? members.Lowest;
-        var exact =
+        var simulator =
             truth.GetSimulatorTruthOrSkip("what rules and tickets allow", isNeeded: groups.Any(DependsOnAttributes));
         var rules =
-            new PlacementRuleEvaluator(truth.Cluster, exact?.AttributesOn(members.Lowest), exact?.DateOn(coordinator));
+            new PlacementRuleEvaluator(truth.Cluster, simulator?.AttributesOn(members.Lowest), simulator?.DateOn(coordinator));
         var runnable = new RunnableNodes(truth, core, rules);
         var exemptions = new RecoveryExemptions(new RecoveryContext(truth, core, rules, runnable, _mayHoldLock));
         return groups.Select(group => FindGroupThatShouldRun(group, runnable, exemptions))
             .Concat(groups.Select(group => FindInstanceThatShouldStop(group, core, exemptions)))
             .Concat(groups.Select(group => FindUnfinishedPlan(group, members, exemptions)))
-            .FirstOrDefault(missing => missing is not null);
+            .FirstOrDefault(problem => problem is not null);
     }
 
     private bool MayLackQuorum(NodeSet members) =>
@@ -126,10 +126,10 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     /// </summary>
     private string? FindUnfinishedPlan(ResourceGroup group, NodeSet members, RecoveryExemptions exemptions)
     {
-        if (truth.GetSimulatorTruthOrSkip("that each plan comes to its end", truth.HasRequests) is not { } exact)
+        if (truth.GetSimulatorTruthOrSkip("that each plan comes to its end", truth.HasRequests) is not { } simulator)
             return null;
         foreach (var node in members)
-            if (exact.IsChanging(group.Index, node) && !exemptions.ExcusesPlan(group))
+            if (simulator.IsChanging(group.Index, node) && !exemptions.ExcusesPlan(group))
                 return $"{truth.Cluster.NameOf(node)} does not come to the end of its plan for {group.Id}";
         return null;
     }
@@ -140,23 +140,23 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     private string? FindInstanceThatShouldStop(ResourceGroup group, NodeSet core, RecoveryExemptions exemptions)
     {
         var nodes = core - truth.InMaintenance;
-        var outdated = exemptions.CheckWithExemptions(
+        var stopProblem = exemptions.CheckWithExemptions(
             nodes, exemptions.ForStop(group, nodes),
             nodesToCheck => FindUnwantedMember(group, nodesToCheck, core.Lowest));
-        if (outdated is not null) return outdated;
-        var exact = truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group));
-        if (exact is null) return null;
+        if (stopProblem is not null) return stopProblem;
+        var simulator = truth.GetSimulatorTruthOrSkip("that nothing runs against a constraint", IsConstrained(group));
+        if (simulator is null) return null;
         return exemptions.CheckWithExemptions(
             nodes, exemptions.ForTiedStops(group, nodes),
-            nodesToCheck => MisplacedGroupFinder.Find(exact, group, nodesToCheck));
+            nodesToCheck => MisplacedGroupFinder.Find(simulator, group, nodesToCheck));
     }
 
     /// <summary>
     /// Reports a member of the group that runs on the given nodes although it is deleted, has outdated parameters, or
     /// contradicts its target role or quorum scope.
     /// </summary>
-    /// <param name="viewer">The node whose view counts for a <c>quorum-scope</c>.</param>
-    private string? FindUnwantedMember(ResourceGroup group, NodeSet nodesToCheck, NodeId viewer)
+    /// <param name="viewNode">The node whose view counts for a <c>quorum-scope</c>.</param>
+    private string? FindUnwantedMember(ResourceGroup group, NodeSet nodesToCheck, NodeId viewNode)
     {
         return group.Members.Select(CheckMember).FirstOrDefault(found => found is not null);
 
@@ -173,7 +173,7 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
                 return $"{member.Id} runs, although its target-role is Stopped";
             if (group.StaysUnpromoted && truth.PromotedOn(member.Index).Overlaps(nodesToCheck))
                 return $"{member.Id} is promoted, although its target-role is Unpromoted";
-            if (!group.IsScoped || truth.ViewOf(viewer) is not { } view) return null;
+            if (!group.IsScoped || truth.ViewOf(viewNode) is not { } view) return null;
             var notAdmitted =
                 nodesToCheck - ZoneVotes.FindAllowedNodes(group, view.Nodes, isQuorate: true, truth.Cluster);
             return truth.ActiveOn(member.Index).Overlaps(notAdmitted)
@@ -208,8 +208,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
     /// </summary>
     private string? FindReplicationProblem(Resource resource, NodeSet nodes)
     {
-        var exact = truth.GetSimulatorTruthOrSkip("that each copy of a database streams", resource.IsDatabase);
-        if (exact?.FindDatabase(resource.Index) is not { } database) return null;
+        var simulator = truth.GetSimulatorTruthOrSkip("that each copy of a database streams", resource.IsDatabase);
+        if (simulator?.FindDatabase(resource.Index) is not { } database) return null;
         var primary = truth.PromotedOn(resource.Index) & nodes;
         var standbys = (truth.ActiveOn(resource.Index) & nodes) - primary;
         if (primary.IsEmpty) return null;

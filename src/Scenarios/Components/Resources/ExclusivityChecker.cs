@@ -46,7 +46,7 @@ internal sealed class ExclusivityChecker(ITruth truth) : IChecker
 
     private string? CheckUniqueClone(UniqueClone clone, ResourceGroup firstInstance)
     {
-        var promoted = 0;
+        var totalPromoted = 0;
         foreach (var node in truth.Cluster.AllNodes)
         {
             if (PlacementInfluences.CountInstancesOn(node, firstInstance, truth) > clone.NodeMax)
@@ -56,10 +56,10 @@ internal sealed class ExclusivityChecker(ITruth truth) : IChecker
                 .Count(each => each.Members.Any(member => truth.PromotedOn(member.Index).Contains(node)));
             if (promotedOnNode > clone.PromotedNodeMax)
                 return $"{clone.Id} has {promotedOnNode} promoted instances on {truth.Cluster.NameOf(node)}";
-            promoted += promotedOnNode;
+            totalPromoted += promotedOnNode;
         }
 
-        return promoted > clone.PromotedMax ? $"{clone.Id} has {promoted} promoted instances" : null;
+        return totalPromoted > clone.PromotedMax ? $"{clone.Id} has {totalPromoted} promoted instances" : null;
     }
 
     private string Describe(string id, string role, NodeSet nodes) =>

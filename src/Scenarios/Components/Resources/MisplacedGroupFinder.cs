@@ -44,7 +44,7 @@ internal static class MisplacedGroupFinder
         return null;
 
         // An instance counts as demoted once its agent has recorded the demotion.
-        bool IsPresentOnNode(InRole each) =>
-            (each.GetTruth(truth).PresentOn - each.GetTruth(truth).DemotedOnRecord).Contains(node);
+        bool IsPresentOnNode(ResourceInRole resourceInRole) =>
+            (resourceInRole.GetTruth(truth).PresentOn - resourceInRole.GetTruth(truth).DemotedOnRecord).Contains(node);
     }
 }

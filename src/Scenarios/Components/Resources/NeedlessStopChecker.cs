@@ -33,7 +33,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     private readonly RecentCauseTracker _quorumLossInDoubt = new(truth.Exemptions.Settling);
 
     // Nodes that had a reason to stop everything.
-    private readonly RecentCauseTracker _mayStopAll = new(truth.Exemptions.Settling);
+    private readonly RecentCauseTracker _stopAllCauses = new(truth.Exemptions.Settling);
 
     private readonly RoundTripDetector _roundTrips = new(truth.Exemptions.Settling);
 
@@ -46,22 +46,22 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         foreach (var node in truth.Cluster.MemberNodes)
             if (GetCurrentDisk(node) != _countedDisk[node.Index] && truth.Quorate(node))
                 _countedDisk[node.Index] = GetCurrentDisk(node);
-        var healthy = FindHealthyNodes();
+        var healthyNodes = FindHealthyNodes();
 
         // The nodes that could not apply the newest revision of the cluster file.
-        var lagging = causes.Nodes.Lagging;
-        _quorumLossExemptions.RecordBrokenLinks(healthy);
+        var laggingNodes = causes.Nodes.Lagging;
+        _quorumLossExemptions.RecordBrokenLinks(healthyNodes);
         var mayStopAll = NodeSet.Empty;
         var inDoubt = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
         {
             var hasLostQuorum = UpdateAndCheckQuorumLoss(node);
-            if (HasReasonToStopAll(node, hasLostQuorum, healthy, lagging)) mayStopAll += node;
-            else if (hasLostQuorum && _quorumLossExemptions.TryExplain(node, HasRestarted(node), healthy))
+            if (HasReasonToStopAll(node, hasLostQuorum, healthyNodes, laggingNodes)) mayStopAll += node;
+            else if (hasLostQuorum && _quorumLossExemptions.TryExplain(node, HasRestarted(node), healthyNodes))
                 inDoubt += node;
         }
 
-        _mayStopAll.SetActive(mayStopAll);
+        _stopAllCauses.SetActive(mayStopAll);
         _quorumLossInDoubt.SetActive(inDoubt);
         _roundTrips.RecordChange(causes.ChangedAt);
         for (var i = 0; i < truth.ResourceCount; i++)
@@ -72,14 +72,14 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     /// <summary>
     /// Whether the node lacks its storage, or has lost or may lose its quorum for a legitimate reason.
     /// </summary>
-    private bool HasReasonToStopAll(NodeId node, bool hasLostQuorum, NodeSet healthy, NodeSet lagging)
+    private bool HasReasonToStopAll(NodeId node, bool hasLostQuorum, NodeSet healthyNodes, NodeSet laggingNodes)
     {
         if (!truth.HasStorage(node)) return true;
 
         // A loss of quorum that began legitimately stays legitimate until the node has quorum again.
-        if (hasLostQuorum && _mayStopAll.Active.Contains(node)) return true;
-        if (!lagging.IsEmpty && MayLoseQuorum(node, healthy - lagging)) return true;
-        if (hasLostQuorum && MayLoseQuorum(node, healthy)) return true;
+        if (hasLostQuorum && _stopAllCauses.Active.Contains(node)) return true;
+        if (!laggingNodes.IsEmpty && MayLoseQuorum(node, healthyNodes - laggingNodes)) return true;
+        if (hasLostQuorum && MayLoseQuorum(node, healthyNodes)) return true;
 
         // A node with a watchdog stops its resources in advance, if a member's pending leave would cost it the quorum.
         return causes.Nodes.FindRemainingMembers(node) is { } staying && MayLoseQuorum(node, staying);
@@ -89,7 +89,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     private string? CheckResource(Resource resource)
     {
         var resourceTruth = truth.Resource(resource.Index);
-        foreach (var node in resourceTruth.Stopping - _mayStopAll.Nodes)
+        foreach (var node in resourceTruth.Stopping - _stopAllCauses.ActiveOrRecent)
         {
             var exemptionsBefore = _weighedExemptionCount;
             if (!MayStop(GetGroup(resource), node))
@@ -127,7 +127,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
         // An exemption may explain a loss of quorum on this node, or on one where an influencing group has run.
         var involvedNodes = influencingGroups.Aggregate(
             NodeSet.Of(node), (all, each) => all | causes.GetGroupTracker(each).RecentLocations);
-        foreach (var involvedNode in involvedNodes & _quorumLossInDoubt.Nodes)
+        foreach (var involvedNode in involvedNodes & _quorumLossInDoubt.ActiveOrRecent)
             if (_quorumLossExemptions.ExcusesStop(involvedNode))
                 return true;
         if (!WeighedPlacementExemption.ExcusesStop(truth, causes, influencingGroups.Append(group))) return false;
@@ -156,11 +156,11 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
 
     private NodeSet FindHealthyNodes()
     {
-        var healthy = NodeSet.Empty;
+        var healthyNodes = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
             if (truth.HasLastedLongEnough(truth.WellSince(node)) && !truth.IsLetGo(node))
-                healthy += node;
-        return healthy;
+                healthyNodes += node;
+        return healthyNodes;
     }
 
     private bool HasRestarted(NodeId node) => _quorateIncarnation[node.Index] != truth.LifeOf(node);
@@ -195,7 +195,7 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
     /// Returns whether the node may legitimately lose quorum. A healthy node must keep it while the healthy nodes are a
     /// majority or win by a rule.
     /// </summary>
-    private bool MayLoseQuorum(NodeId node, NodeSet healthy)
+    private bool MayLoseQuorum(NodeId node, NodeSet healthyNodes)
     {
         var quorums = truth.Exemptions.Quorums;
         // ExpectedWinners predicts quorum under zones or rules such as a witness. It is null without them.
@@ -204,9 +204,9 @@ internal sealed class NeedlessStopChecker(IServiceTruth truth, StopCauseTracker 
             var survivors = winners.Survivors.Where(each => !truth.IsLetGo(each));
             if (survivors.Contains(node) && winners.MustGetQuorum(survivors)) return IsBeingFenced(node);
         }
-        var counted = healthy.Where(each => GetCurrentDisk(each) == _countedDisk[each.Index]);
-        if (!healthy.Contains(node) || !VoteMajority.IsHeldBy(counted, truth.Cluster)) return true;
-        var mayLoseByRule = quorums.ExpectedWinners?.MustGetQuorum(counted) == false;
+        var nodesWithCountedVote = healthyNodes.Where(each => GetCurrentDisk(each) == _countedDisk[each.Index]);
+        if (!healthyNodes.Contains(node) || !VoteMajority.IsHeldBy(nodesWithCountedVote, truth.Cluster)) return true;
+        var mayLoseByRule = quorums.ExpectedWinners?.MustGetQuorum(nodesWithCountedVote) == false;
         return mayLoseByRule || IsBeingFenced(node);
     }
 

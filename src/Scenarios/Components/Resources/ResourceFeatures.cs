@@ -143,10 +143,10 @@ internal static class ResourceFeatures
 
     private static void AddDatabaseFaults(ScenarioDraft draft)
     {
-        string[] kinds = [.. FailDatabase.FaultNames.Select(each => each.Word)];
+        string[] faultNames = [.. FailDatabase.FaultNames.Select(each => each.Word)];
         foreach (var node in (string[])["random", "random", "primary(pg)"])
             draft.AddStep(
-                $"at: 6s..25s, for: 1s..35s, fail-database: {{id: pg, node: {node}, how: {draft.OneOf(kinds)}}}");
+                $"at: 6s..25s, for: 1s..35s, fail-database: {{id: pg, node: {node}, how: {draft.OneOf(faultNames)}}}");
     }
 
     private static string[] GetPromotableClones(ScenarioDraft draft) =>
@@ -245,7 +245,7 @@ internal static class ResourceFeatures
 
     private static void AddWatchedResource(ScenarioDraft draft)
     {
-        var watch = draft.OneOf(
+        var watchOptions = draft.OneOf(
             "reports: true, heartbeat-warning: 1s, heartbeat-timeout: 2s, start-grace: 1s",
             "failures: 2, out-of: 3, jitter: 200ms",
             "pid-file: /run/w.pid, cgroup: /w, port: 80, file: /run/w.socket");
@@ -253,7 +253,7 @@ internal static class ResourceFeatures
         draft.Add(
             "resources",
             $"id: watched, {StatefulAgent}, monitor: 3s, clone: {{promotable: true, clone-max: 1}}, "
-            + $"watch: {{{watch}, monitors: [{{interval: 2s, timeout: 5s, depth: 10, role: {role}}}]}}");
+            + $"watch: {{{watchOptions}, monitors: [{{interval: 2s, timeout: 5s, depth: 10, role: {role}}}]}}");
     }
 
     private static void AddOnFail(ScenarioDraft draft)

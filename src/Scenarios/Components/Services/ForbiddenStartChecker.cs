@@ -23,15 +23,15 @@ internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
     {
         for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
         {
-            var begun = truth.NewlyStartedActions[i];
-            foreach (var prohibition in begun.Prohibitions)
+            var startedAction = truth.NewlyStartedActions[i];
+            foreach (var prohibition in startedAction.Prohibitions)
             {
                 // The coordinator may have decided before the commit, and a slow disk may have delayed the action.
-                var wasOrderedEarlier = begun.Order.At <= prohibition.Since
-                    && StaleDecisionExemption.MayPrecedeProhibition(truth, begun.Order, prohibition);
-                if (wasOrderedEarlier || IsExcused(begun.Order, prohibition)) continue;
-                var verb = begun.Action == AgentAction.Promote ? "promotes" : "starts";
-                return $"{truth.Cluster.NameOf(begun.Node)} {verb} {truth.Cluster.Resources[begun.Resource].Id}, "
+                var wasOrderedEarlier = startedAction.Order.At <= prohibition.Since
+                    && StaleDecisionExemption.MayPrecedeProhibition(truth, startedAction.Order, prohibition);
+                if (wasOrderedEarlier || IsExcused(startedAction.Order, prohibition)) continue;
+                var verb = startedAction.Action == AgentAction.Promote ? "promotes" : "starts";
+                return $"{truth.Cluster.NameOf(startedAction.Node)} {verb} {truth.Cluster.Resources[startedAction.Resource].Id}, "
                     + $"although {prohibition.Description}";
             }
         }
@@ -43,9 +43,9 @@ internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
     {
         // A configured node was missing from the coordinator's view. In a pair without fencing, that node may have
         // committed the prohibition alone.
-        var lacksMember = !order.Members.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes);
+        var isConfiguredNodeMissing = !order.Members.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes);
         return IsExcusedByTiming(order, prohibition)
-            || (lacksMember && UnfencedPairExemption.ExcusesStart(truth, truth.Cluster))
+            || (isConfiguredNodeMissing && UnfencedPairExemption.ExcusesStart(truth, truth.Cluster))
             || (!order.IsQuorate && QuorumIgnoredExemption.Excuses(truth))
             || IsExcusedByMissingState(order, prohibition);
     }

@@ -17,10 +17,10 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     private readonly long?[] _downSince = new long?[truth.ResourceCount];
 
     // By resource index: when the resource's agent was last faulty during an outage.
-    private readonly long[] _brokenAt = new long[truth.ResourceCount];
+    private readonly long[] _agentFaultyAt = new long[truth.ResourceCount];
 
     // By group index: the cached results of GetTickets.
-    private readonly Dictionary<int, string[]> _tickets = [];
+    private readonly Dictionary<int, string[]> _ticketsByGroup = [];
 
     public Aspect Judges => Aspect.Resources;
 
@@ -55,7 +55,7 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
             var isDown = memberIndex < group.StartedMembers && IsDown(group, resource);
             _downSince[resource.Index] = isDown ? _downSince[resource.Index] ?? truth.Now : null;
             if (_downSince[resource.Index] is not { } downSince) continue;
-            if (truth.IsAgentBroken(resource.Index)) _brokenAt[resource.Index] = truth.Now;
+            if (truth.IsAgentBroken(resource.Index)) _agentFaultyAt[resource.Index] = truth.Now;
             // An outage that began before this time should have been noticed by now.
             var noticeCutoff = truth.Now - GetTimeToNotice(group, resource).Ticks;
             if (downSince > noticeCutoff) continue;
@@ -76,7 +76,7 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
         if (!hasBeenRunningLongEnough) return null;
         var knowsResource = truth.FileOn(node).FindResource(resource.Id) >= 0;
         if (!knowsResource) return null;
-        if (BrokenAgentExemption.ExcusesHealth(truth, _brokenAt[resource.Index], noticeCutoff)) return null;
+        if (BrokenAgentExemption.ExcusesHealth(truth, _agentFaultyAt[resource.Index], noticeCutoff)) return null;
         if (UnnoticedDeathExemption.ExcusesHealth(truth, resource)) return null;
         return $"the health on {truth.Cluster.NameOf(node)} is OK, although {resource.Id} has "
             + $"{(truth.ActiveOn(resource.Index).IsEmpty ? "run nowhere" : "had no primary")} for "
@@ -103,7 +103,7 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     /// <summary>Returns the tickets that the group needs, or that a group related to it by constraints needs.</summary>
     private string[] GetTickets(ResourceGroup group)
     {
-        if (_tickets.TryGetValue(group.Index, out var cached)) return cached;
+        if (_ticketsByGroup.TryGetValue(group.Index, out var cached)) return cached;
         string[] tickets =
         [
             .. from relatedGroup in RelatedGroups.Find(@group, truth.Cluster)
@@ -111,7 +111,7 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
                where relatedGroup.Has(constraint.Resource)
                select constraint.Ticket,
         ];
-        _tickets[group.Index] = tickets;
+        _ticketsByGroup[group.Index] = tickets;
         return tickets;
     }
 
@@ -123,11 +123,11 @@ internal sealed class HiddenOutageChecker(IServiceTruth truth) : IPeriodicChecke
     {
         var timeForNewView = 3 * truth.Configurations.Max(each => each.Timing.Token);
         var time = Slack + timeForNewView;
-        var watch = resource.Watch;
+        var monitoring = resource.Watch;
         // Only a resource that has failed, died or migrated at some time may need a monitor to be found dead.
         if (truth.Resource(resource.Index).IsDisturbed)
-            time += watch.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max() + watch.Jitter
-                + watch.HeartbeatTimeout + resource.MonitorTimeout;
+            time += monitoring.Monitors.Select(each => each.Interval).Append(resource.Monitor).Max() + monitoring.Jitter
+                + monitoring.HeartbeatTimeout + resource.MonitorTimeout;
         var longestTicketExpiry = truth.Configurations.SelectMany(each => each.ArbitratedTickets)
             .Where(each => GetTickets(group).Contains(each.Id))
             .Select(each => each.ReservationTime + each.RenewalFreq).DefaultIfEmpty().Max();

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class LostWriteChecker(IServiceTruth truth) : IChecker
 {
-    private readonly HashSet<int> _forced = [];
+    private readonly HashSet<int> _resourcesWithForcedPromotion = [];
 
     public Aspect Judges => Aspect.Resources;
 
@@ -16,7 +16,7 @@ internal sealed class LostWriteChecker(IServiceTruth truth) : IChecker
         for (var i = 0; i < truth.NewlyPromoted.Count; i++)
         {
             var promotion = truth.NewlyPromoted[i];
-            if (promotion.IsForced) _forced.Add(promotion.Resource);
+            if (promotion.IsForced) _resourcesWithForcedPromotion.Add(promotion.Resource);
             IsExercised |= promotion.AcknowledgedWrites > 0;
             if (promotion.RetainedWrites == promotion.AcknowledgedWrites || IsExcused(promotion)) continue;
             return $"{truth.Cluster.NameOf(promotion.Node)} promotes {truth.Cluster.Resources[promotion.Resource].Id} "
@@ -30,5 +30,5 @@ internal sealed class LostWriteChecker(IServiceTruth truth) : IChecker
     private bool IsExcused(DataPromotion promotion) =>
         AsynchronousLagExemption.Excuses(truth, promotion) || ForcedPromotionExemption.Excuses(truth, promotion)
         || ReplicatedStateLostExemption.Excuses(truth)
-        || SurvivorGivenUpExemption.ExcusesLostWrites(truth, promotion, _forced.Contains(promotion.Resource));
+        || SurvivorGivenUpExemption.ExcusesLostWrites(truth, promotion, _resourcesWithForcedPromotion.Contains(promotion.Resource));
 }

@@ -25,10 +25,10 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
 
     // By node: its last incarnation that had quorum.
     private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
-    private readonly StopCauseTracker _causes = new(truth);
+    private readonly StopCauseTracker _stopCauses = new(truth);
 
     // By resource: the nodes that have had a cause to demote it since they last began to promote it.
-    private readonly RecentCauseTracker[] _hadCause =
+    private readonly RecentCauseTracker[] _demotionCauses =
         [.. truth.Cluster.Resources.Select(_ => new RecentCauseTracker(truth.Exemptions.Settling))];
 
     public Aspect Judges => _hasPrimaries ? Aspect.All : Aspect.None;
@@ -37,19 +37,19 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
 
     public string? Look()
     {
-        _causes.Update();
+        _stopCauses.Update();
         var isolated = FindIsolatedNodes();
 
         // A node with a watchdog stops its resources in advance, if a member's pending leave would cost it the quorum.
         foreach (var node in truth.Cluster.AllNodes)
-            if (_causes.Nodes.FindRemainingMembers(node) is { } staying && !MayKeepQuorum(staying, node))
+            if (_stopCauses.Nodes.FindRemainingMembers(node) is { } staying && !KeepsPlainMajority(staying, node))
                 isolated += node;
-        for (var i = 0; i < _hadCause.Length; i++) UpdateCauses(i, isolated);
+        for (var i = 0; i < _demotionCauses.Length; i++) UpdateCauses(i, isolated);
 
         for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
-            if (truth.NewlyStartedActions[i] is { Action: AgentAction.Demote or AgentAction.Stop } begun
-                && IsNeedless(begun))
-                return $"{truth.Cluster.NameOf(begun.Node)} demotes {truth.Cluster.Resources[begun.Resource].Id}, "
+            if (truth.NewlyStartedActions[i] is { Action: AgentAction.Demote or AgentAction.Stop } startedAction
+                && IsNeedless(startedAction))
+                return $"{truth.Cluster.NameOf(startedAction.Node)} demotes {truth.Cluster.Resources[startedAction.Resource].Id}, "
                     + "which is healthy, without a cause";
         return null;
     }
@@ -59,7 +59,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     {
         var promotion = truth.Promotion(resource);
         IsExercised |= !promotion.ActiveOn.IsEmpty;
-        for (var k = 0; k < promotion.Starting.Count; k++) _hadCause[resource].Forget(promotion.Starting[k].Node);
+        for (var k = 0; k < promotion.Starting.Count; k++) _demotionCauses[resource].Forget(promotion.Starting[k].Node);
 
         // If there may be more primaries than allowed, each of them has a cause to be demoted. But if a recurring
         // monitor has shown which primary was promoted outside the cluster's control, only that primary has a cause.
@@ -69,7 +69,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         var isSelfPromotionIdentified = !selfPromoted.IsEmpty && !promotion.FoundByProbeOn.Overlaps(selfPromoted);
         var surplusPrimaries = hasTooManyPrimaries && !isSelfPromotionIdentified ? promotion.MayRunOn : NodeSet.Empty;
         var onFullDisks = truth.FindDatabase(resource)?.OnFullDisks ?? NodeSet.Empty;
-        _hadCause[resource].SetActive(
+        _demotionCauses[resource].SetActive(
             selfPromoted | isolated | surplusPrimaries | onFullDisks | truth.BannedFromPromotion(resource));
     }
 
@@ -78,7 +78,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     /// Returns false if a special quorum rule applies or a disk was replaced, because votes alone do not decide then.
     /// Under a quorum rule, <see cref="NeedlessStopChecker"/> checks whether the loss of quorum was necessary.
     /// </summary>
-    private bool MayKeepQuorum(NodeSet staying, NodeId node) =>
+    private bool KeepsPlainMajority(NodeSet staying, NodeId node) =>
         staying.Contains(node) && !truth.Exemptions.Quorums.HasQuorumRules && truth.ReplacedDisks.IsEmpty
         && VoteMajority.IsHeldBy(staying, truth.Cluster);
 
@@ -117,30 +117,30 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         return nodes;
     }
 
-    private bool IsNeedless(StartedAction begun)
+    private bool IsNeedless(StartedAction startedAction)
     {
         var cluster = truth.Cluster;
-        var node = begun.Node;
-        var primariesWithoutCause = truth.PromotedOn(begun.Resource) - _hadCause[begun.Resource].Nodes;
+        var node = startedAction.Node;
+        var primariesWithoutCause = truth.PromotedOn(startedAction.Resource) - _demotionCauses[startedAction.Resource].ActiveOrRecent;
         if (!primariesWithoutCause.Contains(node)) return false;
-        var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[begun.Resource].Id)];
+        var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[startedAction.Resource].Id)];
         // A group is a primary once its last member is promoted, and that member is demoted first.
-        if (group.Members[^1].Index != begun.Resource) return false;
+        if (group.Members[^1].Index != startedAction.Resource) return false;
         // A member may die while the daemon is stopped. No action fails then, but the group is not healthy.
         var hasDeadMember = group.Members.Any(each =>
             truth.Resource(each.Index) is { IsDisturbed: true } member && !member.ActiveOn.Contains(node));
         if (hasDeadMember) return false;
         var tiedGroups = RelatedGroups.Find(group, cluster);
-        var hasCause = _causes.Nodes.StorageUnverified.Contains(node)
-            || _causes.MayBeEvacuated(node)
+        var hasCause = _stopCauses.Nodes.StorageUnverified.Contains(node)
+            || _stopCauses.MayBeEvacuated(node)
             || HasStuckFollower(tiedGroups, node)
             || tiedGroups.Exists(each => HasCauseToLeave(each, node));
         return !hasCause && !IsExcused(tiedGroups, node);
     }
 
     private bool IsExcused(List<ResourceGroup> tiedGroups, NodeId node) =>
-        WeighedPlacementExemption.ExcusesDemotion(truth, _causes, tiedGroups)
-        || NotAdmittedExemption.ExcusesDemotion(truth, _causes.Nodes, tiedGroups, node)
+        WeighedPlacementExemption.ExcusesDemotion(truth, _stopCauses, tiedGroups)
+        || NotAdmittedExemption.ExcusesDemotion(truth, _stopCauses.Nodes, tiedGroups, node)
         || ReplicatedStateLostExemption.Excuses(truth);
 
     /// <summary>
@@ -150,7 +150,7 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     /// </summary>
     private bool HasStuckFollower(List<ResourceGroup> tiedGroups, NodeId node)
     {
-        var hasOtherNodeArrived = !(_causes.Nodes.Arrived - node).IsEmpty;
+        var hasOtherNodeArrived = !(_stopCauses.Nodes.Arrived - node).IsEmpty;
         return hasOtherNodeArrived && tiedGroups.Skip(1).Any(follower =>
             IsColocated(follower) && follower.Members.Any(member => IsKeptOffNode(follower, member)));
 
@@ -173,14 +173,14 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     private bool HasCauseToLeave(ResourceGroup group, NodeId node)
     {
         var excludedByCommand = truth.OrderedOff(group.Index);
-        var changes = _causes.GetGroupTracker(group);
-        if ((excludedByCommand | changes.FailedOn | changes.OutOfScope).Contains(node)) return true;
-        if (PrefersOtherNode(group, node) && _causes.MayCauseMove) return true;
-        return changes.IsDisturbed && group.Members.Any(MustBeStopped);
+        var groupCauses = _stopCauses.GetGroupTracker(group);
+        if ((excludedByCommand | groupCauses.FailedOn | groupCauses.OutOfScope).Contains(node)) return true;
+        if (PrefersOtherNode(group, node) && _stopCauses.MayCauseMove) return true;
+        return groupCauses.IsDisturbed && group.Members.Any(MustBeStopped);
     }
 
     private bool PrefersOtherNode(ResourceGroup group, NodeId node) =>
-        !_causes.Nodes.Present.Where(other => group.Scores[other.Index] > group.Scores[node.Index]).IsEmpty;
+        !_stopCauses.Nodes.Present.Where(other => group.Scores[other.Index] > group.Scores[node.Index]).IsEmpty;
 
     /// <summary>
     /// Returns whether the resource must stop everywhere: its agent says that it can run nowhere, it has run on too

@@ -39,7 +39,7 @@ internal static class RecoveryBound
         // A degraded node loses its resources only after it has been degraded for SickNodeHandover.
         var detectionTime = viewChangeTime + witnessTimeout + cluster.Properties.SickNodeHandover;
         // These delays give one side a head start when both sides of a split try to fence each other.
-        var fencingDelays = cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefault(cluster);
+        var fencingDelays = cluster.Properties.PriorityFencingDelay + PairHeadStart.GetDefaultHeadStart(cluster);
         // In the worst case, each of a node's fencing levels waits for its longest delay and then times out.
         var fencingTicksByNode = cluster.AllNodes.Select(node => cluster.LevelsOf(node).Sum(level =>
             (level.AttemptTimeout + level.Devices.Max(device => device.LongestDelay)).Ticks));
@@ -60,10 +60,10 @@ internal static class RecoveryBound
     /// </summary>
     private static TimeSpan GetActionTime(Resource resource, IServiceTruth truth)
     {
-        var model = truth.Agents.Of(resource.Agent);
+        var agentModel = truth.Agents.Of(resource.Agent);
         AgentAction[] actions =
             [AgentAction.Monitor, AgentAction.Demote, AgentAction.Stop, AgentAction.Start, AgentAction.Promote];
-        var normalTicks = actions.Sum(action => model.Of(action).High.Ticks);
+        var normalTicks = actions.Sum(action => agentModel.Of(action).High.Ticks);
         var allowedTime = new TimeSpan(2 * normalTicks);
         if (!truth.IsAgentBroken(resource.Index)) return allowedTime;
 

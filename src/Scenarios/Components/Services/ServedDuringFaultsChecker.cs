@@ -107,8 +107,8 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     /// <summary>Evaluates placement rules with the attributes and the clock of the lowest surviving member.</summary>
     private PlacementRuleEvaluator CreateAttributeRules(NodeSet survivors)
     {
-        var viewer = (survivors - truth.RemoteNodes).Lowest;
-        return new PlacementRuleEvaluator(truth.Cluster, truth.AttributesOn(viewer), truth.DateOn(viewer));
+        var referenceNode = (survivors - truth.RemoteNodes).Lowest;
+        return new PlacementRuleEvaluator(truth.Cluster, truth.AttributesOn(referenceNode), truth.DateOn(referenceNode));
     }
 
     /// <summary>Returns whether the constraints allow the service to run, whichever partition wins.</summary>
@@ -145,13 +145,13 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     private NodeSet GetEligibleNodes(GroupPrefix part, RunnableNodes runnable)
     {
         var nodes = runnable.FindForGroup(part.Group);
-        var last = part.Group.Members[part.MemberCount - 1];
-        var running = nodes & truth.ActiveOn(last.Index);
+        var lastMember = part.Group.Members[part.MemberCount - 1];
+        var running = nodes & truth.ActiveOn(lastMember.Index);
         if (part.Role == Role.Started || running.IsEmpty) return nodes;
-        if (part.Role == Role.Unpromoted) return nodes - truth.PromotedOn(last.Index);
+        if (part.Role == Role.Unpromoted) return nodes - truth.PromotedOn(lastMember.Index);
 
         // The part needs a primary. In strict mode, a database serves only with a standby beside its primary.
-        var needsStandby = last.IsDatabase && DatabaseSettings.FromResource(last).Mode == ReplicationMode.Strict;
+        var needsStandby = lastMember.IsDatabase && DatabaseSettings.FromResource(lastMember).Mode == ReplicationMode.Strict;
         return needsStandby && running.Count < 2 ? NodeSet.Empty : runnable.FindForPromotion(part.Group, nodes);
     }
 }

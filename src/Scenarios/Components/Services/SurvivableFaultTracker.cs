@@ -76,10 +76,10 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
     /// Returns the distinct partitions that the network fault leaves. Each partition starts from one member, and grows
     /// by every node that is in contact with all nodes already in it. Partitions may overlap.
     /// </summary>
-    private IEnumerable<NodeSet> FindPartitions(NodeSet members) => members.Select(first =>
+    private IEnumerable<NodeSet> FindPartitions(NodeSet members) => members.Select(startNode =>
     {
-        var partition = NodeSet.Of(first);
-        foreach (var node in members - first)
+        var partition = NodeSet.Of(startNode);
+        foreach (var node in members - startNode)
             if (partition.Where(other => truth.AreInContact(node, other)) == partition)
                 partition += node;
         return partition;
@@ -120,9 +120,9 @@ internal sealed class SurvivableFaultTracker(IServiceTruth truth)
     {
         if (truth.Availability.GetHistory(service.Id).DownSince is not null) return false;
         // A database is the first resource of the group that makes up the service's first replica.
-        var resource = service.Replicas[0].OwnMembers.Group.Members[0].Index;
-        if (truth.FindDatabase(resource) is not { } database) return true;
-        var standbys = truth.ActiveOn(resource) - truth.PromotedOn(resource);
+        var resourceIndex = service.Replicas[0].OwnMembers.Group.Members[0].Index;
+        if (truth.FindDatabase(resourceIndex) is not { } database) return true;
+        var standbys = truth.ActiveOn(resourceIndex) - truth.PromotedOn(resourceIndex);
         return database.Streaming.Contains(standbys);
     }
 }

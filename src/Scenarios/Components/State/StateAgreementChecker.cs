@@ -17,7 +17,7 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
     private const int MaxPositions = 100_000;
 
     private readonly Dictionary<ulong, StateApplied> _appliedByPosition = [];
-    private readonly TransientEntryChecker _transient = new(truth);
+    private readonly TransientEntryChecker _transientEntryChecker = new(truth);
     private ulong _highestPosition;
 
     public Aspect Judges => Aspect.Raised;
@@ -28,11 +28,11 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
     {
         var violation = FindViolation();
         // The exemptions must know that the replicated state can no longer be trusted.
-        truth.Exemptions.Copies.IsDamaged |= violation is not null;
-        return violation ?? _transient.Look();
+        truth.Exemptions.ReplicaLag.IsDamaged |= violation is not null;
+        return violation ?? _transientEntryChecker.Look();
     }
 
-    public string? Missing() => _transient.Missing();
+    public string? Missing() => _transientEntryChecker.Missing();
 
     /// <summary>
     /// Returns whether a jump to this position skips committed entries. After a recovery or a takeover, the new leader
@@ -49,7 +49,7 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
 
     private bool RecordLossAndCheckExemption()
     {
-        truth.Exemptions.Copies.IsDamaged = true;
+        truth.Exemptions.ReplicaLag.IsDamaged = true;
         return SurvivorGivenUpExemption.ExcusesSkippedCommit(truth);
     }
 
@@ -63,7 +63,7 @@ internal sealed class StateAgreementChecker(IExactTruth truth) : IChecker
             var skipsCommits = SkipsCommits(applied.At.Position);
             _highestPosition = Math.Max(_highestPosition, applied.At.Position);
             // The exemptions must know whether the last applied entry is the furthest that any node has applied.
-            truth.Exemptions.Copies.IsLogComplete = applied.At.Position == _highestPosition;
+            truth.Exemptions.ReplicaLag.IsLogComplete = applied.At.Position == _highestPosition;
             if (skipsCommits && !RecordLossAndCheckExemption())
                 return $"{truth.Cluster.NameOf(node)} goes on at entry {applied.At} without the committed entry "
                     + $"{previousHighest}";

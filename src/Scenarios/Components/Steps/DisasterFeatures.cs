@@ -138,13 +138,13 @@ internal static class DisasterFeatures
     /// </summary>
     private static void AddTwoRecoveries(ScenarioDraft draft)
     {
-        var first = draft.OneOf(draft.Members);
-        var second = draft.OneOf([.. draft.Members.Except([first])]);
-        foreach (var (at, survivor) in new[] { (160, first), (195, second) })
+        var firstSurvivor = draft.OneOf(draft.Members);
+        var secondSurvivor = draft.OneOf([.. draft.Members.Except([firstSurvivor])]);
+        foreach (var (startSecond, survivor) in new[] { (160, firstSurvivor), (195, secondSurvivor) })
         {
-            draft.AddStep($"at: {at}s, power-off: all");
-            draft.AddStep($"at: {at + 1}s, power-on: {survivor}");
-            draft.AddStep($"at: {at + 20}s, recover: {survivor}");
+            draft.AddStep($"at: {startSecond}s, power-off: all");
+            draft.AddStep($"at: {startSecond + 1}s, power-on: {survivor}");
+            draft.AddStep($"at: {startSecond + 20}s, recover: {survivor}");
         }
 
         draft.AddStep("at: 225s..235s, power-on: all");
@@ -158,10 +158,10 @@ internal static class DisasterFeatures
         // Otherwise the operator replaces the disks of all members but the second, provided that the second has quorum.
         // Its recovery may have been refused, and no operator would wipe the side that serves. If the second has no
         // quorum, the operator restores the backup instead.
-        var others = FormatList(draft.Members.Except([second]));
+        var others = FormatList(draft.Members.Except([secondSurvivor]));
         draft.AddStep("at: 190s, edit: property set batch-limit=3");
-        draft.AddStep($"when: 'not quorate({second})', from: 260s, until: 261s, restore: all");
-        draft.AddStep($"when: 'quorate({second})', from: 259s, until: 260s, disk: {{node: {others}, how: replaced}}");
+        draft.AddStep($"when: 'not quorate({secondSurvivor})', from: 260s, until: 261s, restore: all");
+        draft.AddStep($"when: 'quorate({secondSurvivor})', from: 259s, until: 260s, disk: {{node: {others}, how: replaced}}");
     }
 
     public static string FormatList(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";
@@ -172,12 +172,12 @@ internal static class DisasterFeatures
     private static void AddLostMajority(ScenarioDraft draft)
     {
         var survivor = draft.OneOf(draft.Members);
-        var others = draft.Members.Where(each => each != survivor).Take(draft.Members.Length / 2 + 1);
-        var lost = FormatList(others);
+        var lostMajority = draft.Members.Where(each => each != survivor).Take(draft.Members.Length / 2 + 1);
+        var lostList = FormatList(lostMajority);
         draft.AddStep("at: 160s, power-off: all");
-        draft.AddStep($"at: 161s, power-on: {FormatList(draft.Nodes.Except(others))}");
+        draft.AddStep($"at: 161s, power-on: {FormatList(draft.Nodes.Except(lostMajority))}");
         draft.AddStep($"at: 190s, for: 30s, recover: {survivor}");
-        draft.AddStep($"at: 191s..220s, power-on: {lost}");
+        draft.AddStep($"at: 191s..220s, power-on: {lostList}");
         draft.AddStep("at: 245s, for: 15s, chaos: {mean-gap: 4s, mix: [crash, kill, partition, pause]}");
     }
 }

@@ -27,11 +27,11 @@ internal sealed class SiteCapability
         _site = site;
         _quorateNodes = site.Nodes.Where(site.Quorate);
         // The node whose attributes and clock are used to evaluate the rules.
-        var member = HasQuorum ? (_quorateNodes & cluster.MemberNodes).Lowest : cluster.MemberNodes.Lowest;
+        var referenceNode = HasQuorum ? (_quorateNodes & cluster.MemberNodes).Lowest : cluster.MemberNodes.Lowest;
         // Evaluate the site's rules as if the ticket were granted to it.
-        var granted = new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted);
+        var grantedAttribute = new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted);
         var rules = new PlacementRuleEvaluator(
-            cluster, [.. (site.AttributesOn(member) ?? []).Union([granted])], site.DateOn(member));
+            cluster, [.. (site.AttributesOn(referenceNode) ?? []).Union([grantedAttribute])], site.DateOn(referenceNode));
         _ticketGroups =
         [
             .. from each in cluster.Tickets
@@ -62,10 +62,10 @@ internal sealed class SiteCapability
     /// </summary>
     public string? StrandedResourceId => (
         from resourceGroup in _ticketGroups
-        from member in resourceGroup.Members.Take(resourceGroup.StartedMembers)
-        where _site.IsWanted(resourceGroup.Index) && _site.ActiveOn(member.Index).IsEmpty
-        where _quorateNodes.Where(node => !IsExcluded(member.Index, node)).IsEmpty
-        select member.Id).FirstOrDefault();
+        from referenceNode in resourceGroup.Members.Take(resourceGroup.StartedMembers)
+        where _site.IsWanted(resourceGroup.Index) && _site.ActiveOn(referenceNode.Index).IsEmpty
+        where _quorateNodes.Where(node => !IsExcluded(referenceNode.Index, node)).IsEmpty
+        select referenceNode.Id).FirstOrDefault();
 
     /// <inheritdoc cref="RecoveryExemptions.ExcusesSite"/>
     public bool IsExcused(ITruth home) => HasQuorum && _exemptions.ExcusesSite(home, _ticketGroups);

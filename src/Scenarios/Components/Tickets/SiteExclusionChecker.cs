@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
 {
-    private readonly TicketUsageTracker _uses = new(truth);
+    private readonly TicketUsageTracker _usageTracker = new(truth);
 
     public Aspect Judges => truth.Cluster.ArbitratedTickets.Count > 0 ? Aspect.All : Aspect.None;
 
@@ -22,11 +22,11 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
         var hasTickets = truth.Cluster.ArbitratedTickets.Count > 0;
         var home = truth.GetSimulatorTruthOrSkip("which site holds a ticket", hasTickets);
         if (home is null) return null;
-        if (home.Tickets is not { } sites) return null;
+        if (home.Tickets is not { } ticketState) return null;
         // A site that is only a simplified model has no cluster to observe.
-        foreach (var site in sites.OtherSites.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home))
-            _uses.Observe(site);
-        return truth.Cluster.ArbitratedTickets.Select(each => CheckTicket(each, home, sites)).OfType<string>()
+        foreach (var site in ticketState.OtherSites.Select(each => each.Cluster).OfType<IServiceTruth>().Append(home))
+            _usageTracker.Observe(site);
+        return truth.Cluster.ArbitratedTickets.Select(each => CheckTicket(each, home, ticketState)).OfType<string>()
             .FirstOrDefault();
     }
 
@@ -34,15 +34,15 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
     /// Reports two sites that use the ticket at once, unless exemptions excuse all uses at one of them. The home site
     /// is the scenario's own cluster, and the rivals are the other sites.
     /// </summary>
-    private string? CheckTicket(ArbitratedTicket ticket, IServiceTruth home, ITicketTruth sites)
+    private string? CheckTicket(ArbitratedTicket ticket, IServiceTruth home, ITicketTruth ticketState)
     {
-        var homeUses = _uses.ListUses(home, ticket);
-        var rivals = sites.OtherSites.Where(each => each.Ticket == ticket.Id && each.IsActive).ToList();
+        var homeUses = _usageTracker.ListUses(home, ticket);
+        var rivals = ticketState.OtherSites.Where(each => each.Ticket == ticket.Id && each.IsActive).ToList();
         IsExercised |= rivals.Count > 0 || homeUses.Count > 0;
         foreach (var (index, rival) in rivals.Index())
         {
             // Compare the rival with the home site.
-            if (_uses.FindUnexcusedUse(homeUses) is { } use && !AreAllUsesExempt(rival))
+            if (_usageTracker.FindUnexcusedUse(homeUses) is { } use && !AreAllUsesExempt(rival))
                 return $"{use}, while {rival.Name} uses the ticket {ticket.Id}{DescribeUse(rival)}";
 
             // Compare the rival with each later rival.
@@ -54,9 +54,9 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
         return null;
 
         bool AreAllUsesExempt(IRivalSite rival) =>
-            rival.Cluster is { } site && _uses.FindUnexcusedUse(_uses.ListUses(site, ticket)) is null;
+            rival.Cluster is { } site && _usageTracker.FindUnexcusedUse(_usageTracker.ListUses(site, ticket)) is null;
 
         string DescribeUse(IRivalSite rival) =>
-            rival.Cluster is { } site ? $": {_uses.FindUnexcusedUse(_uses.ListUses(site, ticket))}" : "";
+            rival.Cluster is { } site ? $": {_usageTracker.FindUnexcusedUse(_usageTracker.ListUses(site, ticket))}" : "";
     }
 }

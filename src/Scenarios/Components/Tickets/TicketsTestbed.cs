@@ -151,21 +151,21 @@ internal static class TicketsTestbed
         // Add longer faults, because the swarm's own are too short for a lease to pass to another site.
         for (var i = 0; i < 4; i++)
         {
-            var name = draft.OneOf(arbiters);
+            var arbiter = draft.OneOf(arbiters);
             var from = draft.OneOf(draft.Members);
             draft.AddStep("at: 4s..40s, " + draft.OneOf(
                 "other-site: take",
                 "for: 1s..10s, revoke: {ticket: geo}",
                 $"for: 5s..60s, other-site: {draft.OneOf("cut", "crash")}",
-                $"fail-witness: {{how: wipe, name: {name}}}",
-                $"for: 1s..40s, fail-witness: {{how: {draft.OneOf("down", "hang", "crash-on-write")}, name: {name}}}",
-                $"for: 5s..60s, fail-witness: {{how: cut, name: {name}, from: {from}}}"));
+                $"fail-witness: {{how: wipe, name: {arbiter}}}",
+                $"for: 1s..40s, fail-witness: {{how: {draft.OneOf("down", "hang", "crash-on-write")}, name: {arbiter}}}",
+                $"for: 5s..60s, fail-witness: {{how: cut, name: {arbiter}, from: {from}}}"));
         }
 
         // In half of the runs, also cut the whole site off from all arbiters.
         if (draft.OneOf("connected", "isolated") == "connected") return;
         var members = string.Join(", ", draft.Members);
-        foreach (var name in arbiters)
-            draft.AddStep($"at: 4s..9s, for: 30s..70s, fail-witness: {{how: cut, name: {name}, from: [{members}]}}");
+        foreach (var arbiter in arbiters)
+            draft.AddStep($"at: 4s..9s, for: 30s..70s, fail-witness: {{how: cut, name: {arbiter}, from: [{members}]}}");
     }
 }

@@ -34,9 +34,9 @@ internal sealed class AtomicityChecker(IExactTruth truth) : IChecker
 
     public string? Missing()
     {
-        if (truth.Transactions.InDoubt is not { } doubt) return null;
+        if (truth.Transactions.InDoubt is not { } undecidedTransaction) return null;
         var isExcused = NoDeciderExemption.ExcusesUndecidedTransaction(truth)
             || SurvivorGivenUpExemption.Excuses(truth, truth.Transactions.AreInDoubtBranchesOrphaned);
-        return isExcused ? null : doubt;
+        return isExcused ? null : undecidedTransaction;
     }
 }

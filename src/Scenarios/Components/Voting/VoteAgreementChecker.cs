@@ -167,12 +167,12 @@ internal sealed class VoteAgreementChecker(IProgramTruth truth) : ClientChecker<
         foreach (var (voter, vote, source, _) in votes)
         {
             var isCast = source == VoteSource.Cast;
-            var isRight = isCast
+            var isCastOrDefault = isCast
                 ? _castVotes.Contains((voter.Id, phase.Number, phase.Phase, vote))
                 : vote == (proposal.ApprovesByDefault ? Vote.Approve : Vote.Reject);
             // The client's own vote must be counted as cast exactly if the group has confirmed it in this phase.
             var isOwnVoteMiscounted = voter.Id == client.Id && isCast != (client.AcceptedVote == phase);
-            if (!isRight || isOwnVoteMiscounted)
+            if (!isCastOrDefault || isOwnVoteMiscounted)
                 return $"is told a vote of voter {voter.Id} on proposal {phase.Number} that this voter has not given";
         }
 

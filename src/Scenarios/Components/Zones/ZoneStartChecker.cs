@@ -21,19 +21,19 @@ internal sealed class ZoneStartChecker(IServiceTruth truth)
         }
         for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
         {
-            var (node, resource, action, order, _) = truth.NewlyStartedActions[i];
+            var (node, resource, action, request, _) = truth.NewlyStartedActions[i];
             if (action is not (AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo)) continue;
             var id = truth.Cluster.Resources[resource].Id;
             // Judge by the cluster file that the coordinator had when it ordered the action.
-            if (order.Configuration is not { } file) continue;
-            var index = file.FindGroupWith(id);
-            if (index < 0) continue;
-            if (file.Groups[index] is not { IsScoped: true } group) continue;
+            if (request.Configuration is not { } file) continue;
+            var groupIndex = file.FindGroupWith(id);
+            if (groupIndex < 0) continue;
+            if (file.Groups[groupIndex] is not { IsScoped: true } group) continue;
             // Use the view in which the action was ordered. A slow disk may delay the action until the coordinator has
             // another view.
-            if (!_membersByView.TryGetValue(order.View, out var members)) continue;
-            var admitted = ZoneVotes.FindAllowedNodes(group, members | truth.RemoteNodes, isQuorate: true, file);
-            if (!admitted.Contains(node))
+            if (!_membersByView.TryGetValue(request.View, out var members)) continue;
+            var allowedNodes = ZoneVotes.FindAllowedNodes(group, members | truth.RemoteNodes, isQuorate: true, file);
+            if (!allowedNodes.Contains(node))
                 return $"{truth.Cluster.NameOf(node)} activates {id} outside the zone {group.QuorumScope}, or without "
                     + "its quorum";
         }

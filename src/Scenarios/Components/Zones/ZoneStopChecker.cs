@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// Checks the part of invariant L2 (no-needless-fencing) about <c>quorum-scope</c>: a node that loses the cluster's
 /// quorum but keeps its zone's quorum must not stop the zone's resources for that reason.
 /// </summary>
-internal sealed class ZoneStopChecker(IExactTruth truth, NeedlessStopChecker stops)
+internal sealed class ZoneStopChecker(IExactTruth truth, NeedlessStopChecker needlessStopChecker)
 {
     private readonly int[] _lastQuorateIncarnation = new int[truth.Cluster.Nodes.Count];
 
@@ -41,7 +41,7 @@ internal sealed class ZoneStopChecker(IExactTruth truth, NeedlessStopChecker sto
     /// ordered may begin after the quorum has ended.
     /// </summary>
     private bool MayStop(ResourceGroup group, NodeId node) =>
-        !truth.HasStorage(node) || MayHaveStoodDown(node) || stops.MayStop(group, node);
+        !truth.HasStorage(node) || MayHaveStoodDown(node) || needlessStopChecker.MayStop(group, node);
 
     /// <summary>Returns whether the cluster was recovered, and the node has had no quorum since its restart.</summary>
     private bool MayHaveStoodDown(NodeId node) =>

@@ -30,11 +30,11 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
     private int _disturbanceCount;
 
     // Whether, at the last check, a member had too many instances or a missing one.
-    private bool _isBroken;
+    private bool _hasWrongInstances;
 
     // Whether, at the last check, a failure could still expire while its node had power but no quorum. That is how a
     // restart of the node's daemon looks from outside.
-    private bool _isExpiryPaused;
+    private bool _mayBeRestartingDaemon;
 
     // A hash of the results of the date conditions at the last check.
     private int _dateResultsHash;
@@ -42,32 +42,32 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
     // The times below are in ticks, and -1 means never.
 
     // The time by which the cluster must have noticed the last disturbance.
-    private long _disturbedUntil = -1;
+    private long _disturbanceNoticedBy = -1;
 
     // The time by which all failures must have expired (failure-timeout).
-    private long _expiringUntil = -1;
+    private long _failuresExpiredBy = -1;
 
     // When the result of a date rule last changed.
     private long _dateChangedAt = -1;
 
     /// <summary>The nodes on which the group may have run, or has failed.</summary>
-    public NodeSet RecentLocations => _locations.Nodes | FailedOn;
+    public NodeSet RecentLocations => _locations.ActiveOrRecent | FailedOn;
 
-    public NodeSet FailedOn => _failedOn.Nodes;
+    public NodeSet FailedOn => _failedOn.ActiveOrRecent;
 
     /// <summary>The nodes on which the group ran without the quorum of its <c>quorum-scope</c>.</summary>
-    public NodeSet OutOfScope => _outOfScope.Nodes;
+    public NodeSet OutOfScope => _outOfScope.ActiveOrRecent;
 
     /// <summary>Whether a primary has recently run on a node from which its promotion was banned.</summary>
-    public bool HadBannedPrimary => !_bannedPrimaries.Nodes.IsEmpty;
+    public bool HadBannedPrimary => !_bannedPrimaries.ActiveOrRecent.IsEmpty;
 
     /// <summary>
     /// Whether a member has failed, died, migrated or had too many instances, or its agent has misbehaved.
     /// </summary>
-    public bool IsDisturbed => _isBroken || _settling.IsRecent(_disturbedUntil);
+    public bool IsDisturbed => _hasWrongInstances || _settling.IsRecent(_disturbanceNoticedBy);
 
     /// <summary>Whether a failure may have expired, which lets the group return to a node.</summary>
-    public bool MayHaveExpiredFailure => _settling.IsRecent(_expiringUntil);
+    public bool MayHaveExpiredFailure => _settling.IsRecent(_failuresExpiredBy);
 
     /// <summary>Whether the result of a date rule has changed, or differs between the nodes' clocks.</summary>
     public bool HasDateChanged => _settling.IsRecent(_dateChangedAt);
@@ -80,7 +80,7 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
         var group = truth.Cluster.Groups[groupIndex];
         var locations = NodeSet.Empty;
         var disturbances = 0;
-        var isBroken = false;
+        var hasWrongInstances = false;
         var banned = NodeSet.Empty;
         for (var i = 0; i < group.Members.Count; i++)
         {
@@ -92,12 +92,12 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
 
             // An instance is missing if a node has started it (MayRunOn), but it does not really run (PresentOn).
             var hasMissingInstance = resource.IsDisturbed && !resource.PresentOn.Contains(resource.MayRunOn);
-            isBroken |= hasTooManyInstances || hasMissingInstance;
+            hasWrongInstances |= hasTooManyInstances || hasMissingInstance;
             if (member.IsPromotable)
                 banned |= truth.BannedFromPromotion(member.Index) & truth.Promotion(member.Index).MayRunOn;
             if (resource.NewlyFailedOn.IsEmpty) continue;
-            _failedOn.Mark(resource.NewlyFailedOn);
-            _expiringUntil = Math.Max(_expiringUntil, truth.Now + member.FailureTimeout.Ticks);
+            _failedOn.RecordCauseEnded(resource.NewlyFailedOn);
+            _failuresExpiredBy = Math.Max(_failuresExpiredBy, truth.Now + member.FailureTimeout.Ticks);
             // With on-fail=standby, the node is in standby until the failure expires. It then becomes available to
             // resources again, which NodeChangeTracker calls an arrival.
             if (member.OnFail.Has(OnFail.Standby)) nodes.MarkArrival(resource.NewlyFailedOn, member.FailureTimeout);
@@ -105,11 +105,11 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
 
         // The cluster may notice a change only at the next monitor, as when an agent has reported a false result.
         var hasNewDisturbance = disturbances != _disturbanceCount;
-        var hasJustRecovered = _isBroken && !isBroken;
+        var hasJustRecovered = _hasWrongInstances && !hasWrongInstances;
         if (hasNewDisturbance || hasJustRecovered)
-            _disturbedUntil = truth.Now + group.Members.Max(each => GetLongestMonitorInterval(each).Ticks);
+            _disturbanceNoticedBy = truth.Now + group.Members.Max(each => GetLongestMonitorInterval(each).Ticks);
         _disturbanceCount = disturbances;
-        _isBroken = isBroken;
+        _hasWrongInstances = hasWrongInstances;
         _locations.SetActive(locations);
         _bannedPrimaries.SetActive(banned);
         _outOfScope.SetActive(group.IsScoped ? FindOutOfScope(group, locations) : NodeSet.Empty);
@@ -123,8 +123,8 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
     /// </summary>
     private void UpdateExpiry(ResourceGroup group)
     {
-        if (_isExpiryPaused) _expiringUntil = truth.Now + group.Members.Max(each => each.FailureTimeout.Ticks);
-        _isExpiryPaused = truth.Now < _expiringUntil && group.Members.Any(HasFailedOnNodeWithoutQuorum);
+        if (_mayBeRestartingDaemon) _failuresExpiredBy = truth.Now + group.Members.Max(each => each.FailureTimeout.Ticks);
+        _mayBeRestartingDaemon = truth.Now < _failuresExpiredBy && group.Members.Any(HasFailedOnNodeWithoutQuorum);
     }
 
     private bool HasFailedOnNodeWithoutQuorum(Resource member) =>

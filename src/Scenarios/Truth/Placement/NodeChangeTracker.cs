@@ -29,7 +29,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     private const int MaxProbationDoublings = 11;
 
     // A node is "unsteady" if it is fenced repeatedly within this period.
-    private static readonly TimeSpan UnsteadyDuration = TimeSpan.FromHours(1);
+    private static readonly TimeSpan UnsteadyWindow = TimeSpan.FromHours(1);
 
     private readonly RecentCauseTracker _lost = new(truth.Exemptions.Settling);
     private readonly RecentCauseTracker _present = new(truth.Exemptions.Settling);
@@ -45,7 +45,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     private readonly int[] _quorateIncarnation = new int[truth.Cluster.Nodes.Count];
 
     // By node: the members of its view while it has quorum.
-    private readonly NodeSet[] _peers = new NodeSet[truth.Cluster.Nodes.Count];
+    private readonly NodeSet[] _quoratePeers = new NodeSet[truth.Cluster.Nodes.Count];
 
     // For each node, how often it may have been fenced, and the last such time.
     private readonly (int Count, long At)[] _fencings = new (int, long)[truth.Cluster.Nodes.Count];
@@ -58,32 +58,32 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     private long _deviceFaultyAt = -1;
 
     /// <summary>The nodes that have been absent, degraded or without quorum, or were to be fenced.</summary>
-    public NodeSet Lost => _lost.Nodes;
+    public NodeSet Lost => _lost.ActiveOrRecent;
 
     /// <summary>The nodes that have had quorum and their storage.</summary>
-    public NodeSet Present => _present.Nodes;
+    public NodeSet Present => _present.ActiveOrRecent;
 
     /// <summary>The nodes of <see cref="Present"/> that may have just become available.</summary>
-    public NodeSet Arrived => (_arrived.Nodes | Degraded | Lagging | truth.Exemptions.Commands.FreedNodes) & Present;
+    public NodeSet Arrived => (_arrived.ActiveOrRecent | Degraded | Lagging | truth.Exemptions.Commands.FreedNodes) & Present;
 
     /// <summary>The nodes that may count as degraded for <c>sick-node-handover</c>.</summary>
-    public NodeSet Degraded => _degraded.Nodes;
+    public NodeSet Degraded => _degraded.ActiveOrRecent;
 
     /// <summary>
     /// The nodes that could not apply a revision that another node runs, because of a fault of their cluster file.
     /// </summary>
-    public NodeSet Lagging => _lagging.Nodes;
+    public NodeSet Lagging => _lagging.ActiveOrRecent;
 
     /// <summary>The nodes that have refused resources, because they could not be fenced.</summary>
-    public NodeSet Unfenceable => _unfenceable.Nodes;
+    public NodeSet Unfenceable => _unfenceable.ActiveOrRecent;
 
     /// <summary>The nodes that have started while a device could not say whether they have their storage.</summary>
-    public NodeSet StorageUnverified => _storageUnverified.Nodes;
+    public NodeSet StorageUnverified => _storageUnverified.ActiveOrRecent;
 
     /// <summary>
     /// The nodes that have put themselves on probation, provided that their faults and fencings justify it.
     /// </summary>
-    public NodeSet OnProbation => _onProbation.Nodes.Where(MayBeOnProbation);
+    public NodeSet OnProbation => _onProbation.ActiveOrRecent.Where(MayBeOnProbation);
 
     /// <summary>The nodes that were fenced so often within an hour that resources prefer others.</summary>
     public NodeSet Unsteady => _unsteady;
@@ -113,13 +113,13 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
             var peers = truth.Quorate(node) ? truth.ViewOf(node)?.Nodes ?? NodeSet.Empty : NodeSet.Empty;
 
             // Record who has joined or left this node's view, if it had quorum both before and now.
-            if (!_peers[node.Index].IsEmpty && !peers.IsEmpty)
+            if (!_quoratePeers[node.Index].IsEmpty && !peers.IsEmpty)
             {
-                _arrived.Mark(peers - _peers[node.Index]);
-                _lost.Mark(_peers[node.Index] - peers);
+                _arrived.RecordCauseEnded(peers - _quoratePeers[node.Index]);
+                _lost.RecordCauseEnded(_quoratePeers[node.Index] - peers);
             }
 
-            _peers[node.Index] = peers;
+            _quoratePeers[node.Index] = peers;
             if (truth.Quorate(node) && truth.HasStorage(node)) present += node;
             var isUnwell = truth.WellSince(node) is null;
             // IsLetGo means that the node has left, or has permission to leave.
@@ -131,7 +131,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         var newlyPresent = present - _present.Active;
         var steadyAgain = _unsteady - unsteady;
         var healthyAgain = _lost.Active & (present - unhealthy);
-        _arrived.Mark(newlyPresent | steadyAgain | healthyAgain);
+        _arrived.RecordCauseEnded(newlyPresent | steadyAgain | healthyAgain);
         _unsteady = unsteady;
         if (!truth.AreSwitchesHealthy) _deviceFaultyAt = truth.Now;
         TrackStorageAnswers();
@@ -163,7 +163,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     }
 
     /// <summary>Records that the nodes may become available at any time within the given period.</summary>
-    public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.Mark(nodes, within);
+    public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.RecordCauseEnded(nodes, within);
 
     /// <summary>
     /// Marks a node as arrived when its fence device finally confirms its storage access, because it runs nothing until
@@ -181,7 +181,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
                 _awaitingStorageAnswer += node;
             if (access != StorageAccess.Open || !_awaitingStorageAnswer.Contains(node)) continue;
             _awaitingStorageAnswer -= node;
-            _arrived.Mark(NodeSet.Of(node));
+            _arrived.RecordCauseEnded(NodeSet.Of(node));
         }
     }
 
@@ -199,7 +199,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
             if (raised is PeersIgnored ignored)
                 _onProbation.SetActive(ignored.Peers.IsEmpty ? _onProbation.Active - node : _onProbation.Active + node);
             if (raised is not AdmissionChanged changed) continue;
-            if (changed.IsAdmitted) _arrived.Mark(_unfenceable.Active & NodeSet.Of(node));
+            if (changed.IsAdmitted) _arrived.RecordCauseEnded(_unfenceable.Active & NodeSet.Of(node));
             // The obstacle is the reason why the node is not admitted; empty if there is none.
             if (changed.Obstacle == "") _unfenceable.SetActive(_unfenceable.Active - node);
             else if (MayBeUnfenceable(node)) _unfenceable.SetActive(_unfenceable.Active + node);
@@ -248,7 +248,7 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         var hasFinishedStart = _quorateIncarnation[node.Index] == truth.LifeOf(node);
         if (hasFinishedStart && !StorageUnverified.Contains(node)) return;
         if (truth.IsUp(node) && !truth.AreSwitchesHealthy && truth.Cluster.Fencing.Any(each => each.LeavesPower))
-            _storageUnverified.Mark(NodeSet.Of(node), lingerTime: truth.Cluster.Fencing.Max(each => each.Timeout));
+            _storageUnverified.RecordCauseEnded(NodeSet.Of(node), lingerTime: truth.Cluster.Fencing.Max(each => each.Timeout));
         if (truth.Quorate(node)) _quorateIncarnation[node.Index] = truth.LifeOf(node);
     }
 
@@ -272,18 +272,18 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// </summary>
     private bool UpdateAndCheckUnsteady(NodeId node)
     {
-        ref var fenced = ref _fencings[node.Index];
+        ref var knownFencings = ref _fencings[node.Index];
 
         // Waiting for a watchdog is also a fencing attempt, although no device sees it. So with a watchdog, each
         // restart of the node (its incarnation minus one) may have been one.
         var possibleWatchdogResets = HasWatchdog() ? truth.LifeOf(node) - 1 : 0;
         var count = Math.Max(truth.FenceAttempts(node), possibleWatchdogResets);
-        if (count > fenced.Count)
+        if (count > knownFencings.Count)
         {
-            _lost.Mark(NodeSet.Of(node));
-            fenced = (count, truth.Now);
+            _lost.RecordCauseEnded(NodeSet.Of(node));
+            knownFencings = (count, truth.Now);
         }
-        return count >= FencingChanged.UnsteadyAfter && truth.Now - fenced.At <= UnsteadyDuration.Ticks;
+        return count >= FencingChanged.UnsteadyAfter && truth.Now - knownFencings.At <= UnsteadyWindow.Ticks;
     }
 
     private bool HasWatchdog()

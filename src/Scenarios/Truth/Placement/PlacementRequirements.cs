@@ -6,7 +6,7 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Scenarios;
 
 /// <summary>A resource in any role, or in the promoted one.</summary>
-internal readonly record struct InRole(int Resource, bool IsPromoted = false)
+internal readonly record struct ResourceInRole(int Resource, bool IsPromoted = false)
 {
     public ResourceTruth GetTruth(ITruth truth) => IsPromoted ? truth.Promotion(Resource) : truth.Resource(Resource);
 
@@ -19,10 +19,10 @@ internal readonly record struct InRole(int Resource, bool IsPromoted = false)
 /// <param name="IsLocal">True if it needs the instance on its own node.</param>
 /// <param name="MinInstances">The number of instances that it needs (<c>clone-min</c>).</param>
 internal readonly record struct OrderRequirement(
-    InRole First, InRole Then, bool IsSymmetrical, bool IsLocal, int MinInstances = 1);
+    ResourceInRole First, ResourceInRole Then, bool IsSymmetrical, bool IsLocal, int MinInstances = 1);
 
 /// <summary>A colocation requirement: one resource must, or must not, be on the same node as another.</summary>
-internal readonly record struct ColocationRequirement(InRole Dependent, InRole Primary, bool IsTogether);
+internal readonly record struct ColocationRequirement(ResourceInRole Dependent, ResourceInRole Primary, bool IsTogether);
 
 /// <summary>
 /// Translates the groups and the mandatory order and colocation constraints of a cluster file into requirements between
@@ -87,8 +87,8 @@ internal sealed class PlacementRequirements
         foreach (var isPromoted in promotionStates)
         {
             // The members of a group have consecutive resource indexes.
-            var previous = new InRole(member.Index - 1, isPromoted);
-            var current = new InRole(member.Index, isPromoted);
+            var previous = new ResourceInRole(member.Index - 1, isPromoted);
+            var current = new ResourceInRole(member.Index, isPromoted);
             yield return new OrderRequirement(previous, current, IsSymmetrical: true, IsLocal: true);
         }
     }
@@ -102,13 +102,13 @@ internal sealed class PlacementRequirements
         // An order between two groups joins the last member of the earlier to the first member of the later.
         var first = ResolveMembers(order.First)[^1];
         var then = ResolveMembers(order.Then)[0];
-        var earlier = new InRole(first.Index, order.FirstAction == "promote");
-        var later = new InRole(then.Index, order.ThenAction == "promote");
+        var earlier = new ResourceInRole(first.Index, order.FirstAction == "promote");
+        var later = new ResourceInRole(then.Index, order.ThenAction == "promote");
         if (IsUniqueClonePromotion(earlier) || IsUniqueClonePromotion(later)) yield break;
 
         // The earlier resource must run on the same node as the later one in two cases. In the first, the later
         // resource is colocated with the earlier one, either in any role or in the role that the order names.
-        var laterInAnyRole = new InRole(then.Index);
+        var laterInAnyRole = new ResourceInRole(then.Index);
         var isColocated = _colocatedPairs.Contains((GetGroupRoleKey(laterInAnyRole), GetGroupRoleKey(earlier)))
             || _colocatedPairs.Contains((GetGroupRoleKey(later), GetGroupRoleKey(earlier)));
 
@@ -129,8 +129,8 @@ internal sealed class PlacementRequirements
             colocation.DependentRole == Role.Unpromoted || colocation.PrimaryRole == Role.Unpromoted;
         if (!isMandatory || colocation.NodeAttribute is not null || usesUnpromotedRole) yield break;
         var dependent =
-            new InRole(ResolveMembers(colocation.Dependent)[0].Index, colocation.DependentRole == Role.Promoted);
-        var primary = new InRole(ResolveMembers(colocation.Primary)[0].Index, colocation.PrimaryRole == Role.Promoted);
+            new ResourceInRole(ResolveMembers(colocation.Dependent)[0].Index, colocation.DependentRole == Role.Promoted);
+        var primary = new ResourceInRole(ResolveMembers(colocation.Primary)[0].Index, colocation.PrimaryRole == Role.Promoted);
         if (!IsUniqueClonePromotion(dependent) && !IsUniqueClonePromotion(primary))
             yield return new ColocationRequirement(dependent, primary, colocation.Score > 0);
     }
@@ -138,14 +138,14 @@ internal sealed class PlacementRequirements
     /// <summary>
     /// Returns whether this is the promoted role of a globally unique clone, which any of its instances may hold.
     /// </summary>
-    private bool IsUniqueClonePromotion(InRole role) =>
+    private bool IsUniqueClonePromotion(ResourceInRole role) =>
         role.IsPromoted && _cluster.Resources[role.Resource].Instance is not null;
 
     /// <summary>
     /// Returns a key that is equal for all members of a group in the same role: twice the group's index, plus one for
     /// the promoted role.
     /// </summary>
-    private int GetGroupRoleKey(InRole role) =>
+    private int GetGroupRoleKey(ResourceInRole role) =>
         2 * _cluster.FindGroupWith(_cluster.Resources[role.Resource].Id) + (role.IsPromoted ? 1 : 0);
 
     /// <summary>Returns the members of the group with that id, or else the single resource with that id.</summary>

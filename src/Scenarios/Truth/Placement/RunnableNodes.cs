@@ -18,13 +18,13 @@ namespace Ocf.Scenarios;
 internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, PlacementRuleEvaluator rules)
 {
     // The facts that only the simulator has; null in the lab.
-    private readonly IExactTruth? _exact = truth as IExactTruth;
+    private readonly IExactTruth? _simulatorTruth = truth as IExactTruth;
 
     /// <summary>Returns the nodes on which the group can run now; none if it is not meant to run.</summary>
     public NodeSet FindForGroup(ResourceGroup group)
     {
         // A group also counts if the last command enables it, but an earlier disable may still take effect after that.
-        var shouldRun = truth.IsWanted(group.Index) || _exact?.IsWantedInDoubt(group.Index) == true;
+        var shouldRun = truth.IsWanted(group.Index) || _simulatorTruth?.IsWantedInDoubt(group.Index) == true;
 
         // StartedMembers is the number of members before the first one whose own target-role is Stopped.
         if (!shouldRun || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
@@ -84,10 +84,10 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
 
         // Utilization maps a name, such as "cpu", to an amount. A node that does not declare the name has zero.
         var load = truth.Cluster.Resources.Where(each => group.Has(each.Id) || countsTowardsLoad(each))
-            .SelectMany(each => each.Utilization).ToLookup(need => need.Key, need => need.Value);
+            .SelectMany(each => each.Utilization).ToLookup(amount => amount.Key, amount => amount.Value);
         var capacity = truth.Cluster.Nodes[node.Index].Utilization;
         return group.Members.SelectMany(each => each.Utilization)
-            .All(need => load[need.Key].Sum() <= capacity.FirstOrDefault(each => each.Key == need.Key).Value);
+            .All(amount => load[amount.Key].Sum() <= capacity.FirstOrDefault(each => each.Key == amount.Key).Value);
     }
 
     /// <summary>
@@ -104,13 +104,13 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     /// moved.
     /// </summary>
     private bool IsHeldByMaintenance(ResourceGroup group) =>
-        group.CloneOptions is null && _exact is { } exact
+        group.CloneOptions is null && _simulatorTruth is { } exact
         && group.Members.Any(each => !truth.ActiveOn(each.Index).Where(exact.IsInMaintenance).IsEmpty);
 
     /// <summary>Returns whether the resource is kept from the node by its own failures, or by an operator.</summary>
     private bool IsExcludedFrom(Resource member, NodeId node)
     {
-        var isBannedByFailures = _exact?.IsBarred(member.Index, node) == true;
+        var isBannedByFailures = _simulatorTruth?.IsBarred(member.Index, node) == true;
         return isBannedByFailures || truth.IsBanned(member.Index, node);
     }
 
@@ -118,7 +118,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet workingCore, Placement
     {
         if (!NodeLocationRules.Allows(truth.Cluster, group, node)) return false;
         if (rules.MayForbid(group, node, Role.Started) == true) return false;
-        if (truth.IsStandby(node) || _exact?.IsInMaintenance(node) == true) return false;
+        if (truth.IsStandby(node) || _simulatorTruth?.IsInMaintenance(node) == true) return false;
         if ((truth as IServiceTruth)?.HasBrokenWatchdog(node) == true) return false;
         if (group.Members.Any(each => IsExcludedFrom(each, node))) return false;
         var runsThere = truth.ActiveOn(group.Members[^1].Index).Contains(node);

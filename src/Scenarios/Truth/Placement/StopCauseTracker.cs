@@ -20,7 +20,7 @@ namespace Ocf.Scenarios;
 internal sealed class StopCauseTracker(IServiceTruth truth)
 {
     private readonly SettlingTracker _settling = truth.Exemptions.Settling;
-    private readonly GroupChangeTracker[] _groups =
+    private readonly GroupChangeTracker[] _groupTrackers =
         [.. truth.Cluster.Groups.Select(each => new GroupChangeTracker(truth, each.Index))];
 
     // When each attribute was last set, and each ticket last changed or revoked.
@@ -41,7 +41,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
     /// <summary>Whether anything has happened that a scheduler may answer with a move.</summary>
     public bool MayCauseMove => Nodes.HasChanged || _attributeSetAt.Values.Any(_settling.IsRecent)
-        || truth.Cluster.Groups.Any(each => IsChanged(each) || GetGroupTracker(each).HasUnknownDate);
+        || truth.Cluster.Groups.Any(each => HasGroupChanged(each) || GetGroupTracker(each).HasUnknownDate);
 
     /// <summary>
     /// The last time at which something happened that may cause a move. While a cause is still going on, such as a
@@ -54,12 +54,12 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         // OnFail has a policy for each action. Replace that of the stop, so that only the others are tested.
         (resource.OnFail with { Stop = OnFail.Block }).Has(OnFail.Fence);
 
-    public GroupChangeTracker GetGroupTracker(ResourceGroup group) => _groups[group.Index];
+    public GroupChangeTracker GetGroupTracker(ResourceGroup group) => _groupTrackers[group.Index];
 
     public void Update()
     {
         Nodes.Update();
-        foreach (var group in _groups) group.Update(Nodes);
+        foreach (var group in _groupTrackers) group.Update(Nodes);
         _failedStopNodes.SetActive(FindNodesWithFailedStop());
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
         {
@@ -91,7 +91,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// <c>a-lost-ticket-has-its-node-fenced-after-a-delay</c>.
     /// </summary>
     public bool RequiresFencing(NodeId node) =>
-        _failedStopNodes.Nodes.Contains(node)
+        _failedStopNodes.ActiveOrRecent.Contains(node)
         || truth.Cluster.Resources.Any(each => FencesOnFailure(each) && HasFailed(each, node))
         || truth.Cluster.Tickets.Any(each => LostTicketRequiresFencing(each, node));
 
@@ -99,7 +99,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     {
         if (ticket.LossPolicy != TicketConstraint.Fences) return false;
         var isLost = WasRevokedRecently(ticket) || _revokedTickets.Contains(ticket.Ticket);
-        return isLost && _groups[truth.Cluster.FindGroupWith(ticket.Resource)].RecentLocations.Contains(node);
+        return isLost && _groupTrackers[truth.Cluster.FindGroupWith(ticket.Resource)].RecentLocations.Contains(node);
     }
 
     /// <summary>Returns whether all resources may leave the node, because of its failures.</summary>
@@ -121,7 +121,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// </summary>
     public bool MayHaveMoved(ResourceGroup group)
     {
-        if (IsChanged(group) || GetGroupTracker(group).HadBannedPrimary) return true;
+        if (HasGroupChanged(group) || GetGroupTracker(group).HadBannedPrimary) return true;
         var nodesToLeave = GetGroupTracker(group).RecentLocations
             .Where(node => Nodes.Lost.Contains(node) || HasDirectStopCause(group, node));
         return !nodesToLeave.IsEmpty;
@@ -130,7 +130,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     /// <summary>
     /// Returns whether a command, an edit, a failure, a ticket or a rule has changed where the group can run.
     /// </summary>
-    public bool IsChanged(ResourceGroup group) =>
+    public bool HasGroupChanged(ResourceGroup group) =>
         truth.Exemptions.Commands.WasRecentlyChanged(group.Index)
         || GetGroupTracker(group).IsDisturbed
         || GetGroupTracker(group).MayHaveExpiredFailure
@@ -141,7 +141,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
     {
         var hasOngoingCause =
             !(Nodes.Degraded | Nodes.Lagging | Nodes.Unsteady | Nodes.Unfenceable | Nodes.StorageUnverified).IsEmpty;
-        foreach (var group in _groups)
+        foreach (var group in _groupTrackers)
             hasOngoingCause |=
                 group.MayHaveExpiredFailure || group.HasDateChanged || group.HasUnknownDate || group.IsDisturbed;
         var lastCommandOrFaultAt = Math.Max(truth.Exemptions.Commands.ChangedAt, truth.LastFaultAt);
@@ -158,13 +158,13 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         || HasChangedRule(group)
         || IsHalfStarted(group, node)
         || truth.Cluster.Tickets
-            .Any(each => group.Has(each.Resource) && (WasRevokedRecently(each) || HasExpired(each, node)));
+            .Any(each => group.Has(each.Resource) && (WasRevokedRecently(each) || HasLeaseExpired(each, node)));
 
     /// <summary>
     /// Returns whether the ticket's lease has expired by the node's own clock. A slow node may stop its resources
     /// before it reports the expiry. See scenario <c>a-slow-node-stops-a-resource-when-its-lease-ends</c>.
     /// </summary>
-    private bool HasExpired(TicketConstraint ticket, NodeId node)
+    private bool HasLeaseExpired(TicketConstraint ticket, NodeId node)
     {
         var isLeased = _everLeasedTickets.Contains(ticket.Ticket) && !_revokedTickets.Contains(ticket.Ticket);
         if (!isLeased || truth.RemoteNodes.Contains(node) || !truth.IsUp(node)) return false;
@@ -193,7 +193,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
 
         // Only a node that has just arrived can take the group over. But if the group itself has changed, for example
         // by a command, then its placement is decided anew, and every candidate counts.
-        var newCandidates = IsChanged(group) ? candidates : candidates & Nodes.Arrived;
+        var newCandidates = HasGroupChanged(group) ? candidates : candidates & Nodes.Arrived;
 
         // Scores are capped at infinity, so there an equal score may win too.
         var betterCandidates =
@@ -230,7 +230,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         {
             var name = AttributeName.Ticket(ticket.Ticket);
             var isMissing = changed.Changes.All(each => each.Name != name);
-            if (isMissing && !_groups[truth.Cluster.FindGroupWith(ticket.Resource)].RecentLocations.IsEmpty)
+            if (isMissing && !_groupTrackers[truth.Cluster.FindGroupWith(ticket.Resource)].RecentLocations.IsEmpty)
                 RecordTicketChange(ticket.Ticket, isRevoked: true);
         }
     }
@@ -276,7 +276,7 @@ internal sealed class StopCauseTracker(IServiceTruth truth)
         var state = truth.Resource(resource.Index);
         if (!state.FailedOn.Contains(node)) return false;
         return state.HasFailedIn(node, truth.LifeOf(node))
-            || _groups[truth.Cluster.FindGroupWith(resource.Id)].FailedOn.Contains(node);
+            || _groupTrackers[truth.Cluster.FindGroupWith(resource.Id)].FailedOn.Contains(node);
     }
 
     /// <summary>

@@ -39,9 +39,9 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     /// </summary>
     public bool IsQuorumPossible()
     {
-        var up = (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp);
-        foreach (var node in up)
-            if (GetQuorumBasis(up.Where(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
+        var runningNodes = (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp);
+        foreach (var node in runningNodes)
+            if (GetQuorumBasis(runningNodes.Where(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
                 return true;
 
         // The core can be entitled to quorum where the larger sets above are not, such as by sharing a quorate view.
@@ -87,7 +87,7 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     /// poorly connected to the core, or if exactly one is, and to every member of the core. In the second case,
     /// <paramref name="degraded"/> receives that node.
     /// </summary>
-    public bool TryFindDegraded(NodeSet core, out NodeSet degraded)
+    public bool IsDegradedSetUnambiguous(NodeSet core, out NodeSet degraded)
     {
         degraded = NodeSet.Empty;
         foreach (var outsider in truth.Cluster.AllNodes - truth.RemovedNodes - core)
@@ -121,15 +121,15 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     /// </summary>
     public bool LacksExpectedMajorityView()
     {
-        NodeId[] up = [.. (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp).Select(node => node)];
+        NodeId[] runningNodes = [.. (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp).Select(node => node)];
         var isUnambiguous =
-            up.All(node => truth.IsWell(node) && up.All(other => other == node || IsLinkGoodOrCut(node, other)));
+            runningNodes.All(node => truth.IsWell(node) && runningNodes.All(other => other == node || IsLinkGoodOrCut(node, other)));
         return isUnambiguous
-            && up.Any(node => HasMajority(GrowClique(node)))
-            && !up.Any(node => truth.ViewOf(node) is { } view && HasMajority(view.Nodes));
+            && runningNodes.Any(node => HasMajority(GrowClique(node)))
+            && !runningNodes.Any(node => truth.ViewOf(node) is { } view && HasMajority(view.Nodes));
 
         NodeSet GrowClique(NodeId first) =>
-            up.Aggregate(NodeSet.Of(first), (group, other) => IsClique(group + other) ? group + other : group);
+            runningNodes.Aggregate(NodeSet.Of(first), (group, other) => IsClique(group + other) ? group + other : group);
 
         bool IsLinkGoodOrCut(NodeId one, NodeId other) =>
             truth.AreInContact(one, other) || truth.AreCutForGood(one, other);

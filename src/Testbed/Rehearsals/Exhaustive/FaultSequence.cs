@@ -94,7 +94,7 @@ internal sealed class FaultSequence(SearchSpace space, SearchedFault?[] leadingF
     /// </summary>
     public int NewChoicePoints { get; private set; }
 
-    private IScenarioHost Stage => Run.Stage;
+    private IScenarioHost Stage => Run.Host;
 
     private StepExecution Run => _run ?? throw new InvariantViolation("the sequence has not begun");
 

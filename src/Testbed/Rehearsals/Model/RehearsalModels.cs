@@ -82,7 +82,7 @@ internal sealed class RehearsalModels
             else if (device.IsPoisonPill && known.IsPillEstimated)
                 _sources[device.Agent] =
                     new(device.Agent, TimeBasis.Guessed, $"wait {HumanFormat.ExactDuration(device.Timeout)}");
-        if (known.DisablesPairLead && PairHeadStart.GetDefault(cluster) > TimeSpan.Zero)
+        if (known.DisablesPairLead && PairHeadStart.GetDefaultHeadStart(cluster) > TimeSpan.Zero)
         {
             // Equal, negligible delays replace the head start of one node.
             TimeSpan[] equalDelays = [.. cluster.Nodes.Select(_ => TimeSpan.FromMilliseconds(1))];

@@ -123,7 +123,7 @@ public sealed class TicketLeaseTests
     {
         Site("north").Shortfall = Site("south").Shortfall = TicketUse.Unusable;
         GrantToNorth();
-        Assert.Null(Site("north").Successor);
+        Assert.Null(Site("north").BetterSite);
         Run(100, "south");
         Assert.Equal(LeaseState.None, StateOf("south"));
         Site("south").Shortfall = 1;

@@ -22,7 +22,7 @@ internal sealed class CommitRule(Authority authority)
     public ViewQuorum? Quorum { get; set; }
 
     /// <summary>Whether one of two nodes may go on alone.</summary>
-    public bool CanSurvivorCommitAlone => PairRules.SurvivorCommitsAlone(authority.Votes);
+    public bool CanSurvivorCommitAlone => PairRules.SurvivorCommitsAlone(authority.VotesConfiguration);
 
     /// <summary>Whether an entry that these members of a view hold is committed.</summary>
     public bool IsWriteQuorum(NodeSet holders, View view)
@@ -45,7 +45,7 @@ internal sealed class CommitRule(Authority authority)
         // While the option 'two-node' changes, the view names nodes that must report in any case.
         if (!reported.Contains(view.Required)) return false;
         if (Quorum is not null) return Quorum.IsReadQuorum(reported, behind);
-        if (reported == authority.Votes.MemberNodes) return true;
+        if (reported == authority.VotesConfiguration.MemberNodes) return true;
         if (authority.IsMajority(reported - behind)) return true;
         var isWholeViewCurrent = reported == view.Nodes && behind.IsEmpty;
         return CanSurvivorCommitAlone && isWholeViewCurrent && authority.IsHeld;

@@ -59,8 +59,8 @@ internal sealed class FollowerProgress
         if (BatchSize == EntriesGiven.LeastLength) _baseLatency = elapsed;
         // After a full batch, count only the delay beyond that of a minimal batch. A slow disk or a distant follower
         // delays all sizes alike, and with small batches such a follower would never catch up.
-        var maxElapsed = WasBatchFull ? _baseLatency + QuickAnswerTime : QuickAnswerTime;
-        BatchSize = elapsed > maxElapsed ? EntriesGiven.LeastLength : Math.Min(2 * BatchSize, EntriesGiven.Length);
+        var quickAnswerLimit = WasBatchFull ? _baseLatency + QuickAnswerTime : QuickAnswerTime;
+        BatchSize = elapsed > quickAnswerLimit ? EntriesGiven.LeastLength : Math.Min(2 * BatchSize, EntriesGiven.Length);
         Invariant.That(BatchSize >= EntriesGiven.LeastLength, BatchSize);
     }
 }

@@ -39,7 +39,7 @@ internal sealed class LogLeader
     private readonly NodeId _self;
     private readonly View _view;
     private readonly ReplicatedLog _log;
-    private readonly CommitRule _rule;
+    private readonly CommitRule _commitRule;
 
     // By node index: the progress of each member; null until the member has reported its log.
     private readonly FollowerProgress?[] _followers;
@@ -78,7 +78,7 @@ internal sealed class LogLeader
         _self = self;
         _view = view;
         _log = log;
-        _rule = rule;
+        _commitRule = rule;
         CommitIndex = machine.LastApplied.Position;
         Invariant.That(view.Contains(self) && CommitIndex <= LastIndex, view, self, CommitIndex, LastIndex);
         _followers = new FollowerProgress?[view.Nodes.IndexLimit];
@@ -122,7 +122,7 @@ internal sealed class LogLeader
     /// Whether sending is deferred, so that more entries can join the batch. That is so while the last entry of the log
     /// is a client's change, which is a command with a session.
     /// </summary>
-    private bool IsBatching => LastIndex > _log.OldestPosition && _log[LastIndex].Command.Session is not null;
+    private bool ShouldDeferSending => LastIndex > _log.OldestPosition && _log[LastIndex].Command.Session is not null;
 
     /// <summary>Handles a member's report of how far its log goes, and starts replicating to it.</summary>
     public void OnReport(NodeId from, LogReport report, Effects effects)
@@ -209,7 +209,7 @@ internal sealed class LogLeader
         follower.OnAnswered(_now);
         follower.NextIndex = Math.Max(follower.NextIndex, acknowledgement.Position + 1);
         var hasCommitted = TryCommit(follower.MatchIndex);
-        if (IsBatching) ScheduleBatch(effects);
+        if (ShouldDeferSending) ScheduleBatch(effects);
         else if (hasCommitted) ReplicateToAll(effects);
         else ReplicateTo(from, effects);
         AnswerReads(effects);
@@ -254,7 +254,7 @@ internal sealed class LogLeader
     {
         var at = new LogPoint(_view.Id.Packed, LastIndex + 1);
         _log.Append(new LogEntry(at, caller, command, _view.Level), effects);
-        if (IsBatching)
+        if (ShouldDeferSending)
         {
             ScheduleBatch(effects);
             return;
@@ -282,7 +282,7 @@ internal sealed class LogLeader
         Invariant.That(position <= LastIndex, position, LastIndex);
         for (; position > CommitIndex && position >= _firstIndexOfView; position--)
         {
-            if (!_rule.IsWriteQuorum(GetAcknowledgingNodes(position, round: 0), _view)) continue;
+            if (!_commitRule.IsWriteQuorum(GetAcknowledgingNodes(position, round: 0), _view)) continue;
             Invariant.That(_log[position].At.Term == _view.Id.Packed, _log[position].At, _view.Id);
             for (var committed = CommitIndex + 1; committed <= position; committed++) RecordCommit(_log[committed]);
             CommitIndex = position;
@@ -316,7 +316,7 @@ internal sealed class LogLeader
     }
 
     private bool IsRoundConfirmed(ulong round) =>
-        _rule.IsWriteQuorum(GetAcknowledgingNodes(position: 0, round) + _self, _view);
+        _commitRule.IsWriteQuorum(GetAcknowledgingNodes(position: 0, round) + _self, _view);
 
     /// <summary>
     /// Returns the members that hold the log up to that position, and have confirmed that read round. Zero for either
@@ -382,7 +382,7 @@ internal sealed class LogLeader
     /// </summary>
     private void SendCommit(NodeId node, FollowerProgress follower, Effects effects)
     {
-        var canUseNotices = IsBatching && _view.Level >= FeatureLevel.CommitNotices;
+        var canUseNotices = ShouldDeferSending && _view.Level >= FeatureLevel.CommitNotices;
         // A member that is catching up needs a batch, even an empty one, because only a batch shows it that it is done.
         var isCatchingUp = follower.SentCommitIndex < _firstIndexOfView || follower.MatchIndex < CommitIndex;
         // Whether a request of the follower's own node is committed, and the follower has not been told so yet.

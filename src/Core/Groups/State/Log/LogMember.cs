@@ -32,7 +32,7 @@ namespace Ocf.Groups;
 /// </remarks>
 internal sealed class LogMember(
     NodeId self, ClusterConfiguration configuration, ReplicatedLog log, StateMachine machine,
-    ClusterIdentityAssigner identity,
+    ClusterIdentityAssigner identityAssigner,
     Authority authority)
 {
     /// <summary>
@@ -56,7 +56,7 @@ internal sealed class LogMember(
         "finds that {peer} has another history of the replicated state, as after the loss of most disks: {remedy}",
         "read there what you need, then stop that node, move its data directory away and start it again");
 
-    private readonly CommitRule _rule = new(authority);
+    private readonly CommitRule _commitRule = new(authority);
     private readonly SnapshotReceiver _snapshotReceiver = new();
 
     // By node index: the log reports received in this view.
@@ -114,7 +114,7 @@ internal sealed class LogMember(
         get
         {
             // In a two-node cluster, the peer was lost after this node returned but before this node had caught up.
-            if (IsBehind && _rule.CanSurvivorCommitAlone && View?.Members.Count == 1)
+            if (IsBehind && _commitRule.CanSurvivorCommitAlone && View?.Members.Count == 1)
                 yield return BehindPeerWarning.Of();
             var isLeaderlessAfterAllReports = View is { Members.Count: > 1 } view && Leader is null
                 && view.Members.All(each => _reports[each.Node.Index] is not null);
@@ -180,7 +180,7 @@ internal sealed class LogMember(
 
         // Record the term in which this node came back with an empty disk; see TryChooseLeader for its use. A pair
         // records zero, and so does a protocol level that lacks the field.
-        var recordsTerm = !_rule.CanSurvivorCommitAlone && view.Level >= FeatureLevel.ForgottenTerms;
+        var recordsTerm = !_commitRule.CanSurvivorCommitAlone && view.Level >= FeatureLevel.ForgottenTerms;
         var diskLossTerm = recordsTerm ? view.Id.Packed : 0;
         StoreBehindRecord(new BehindRecord(IsBehind: true, diskLossTerm), effects);
     }
@@ -197,7 +197,7 @@ internal sealed class LogMember(
         LocalLeader = null;
         _hasLeaderContact = false;
         _backlogEnd = null;
-        _rule.Quorum = view is null ? null : ViewQuorum.ForView(view, configuration);
+        _commitRule.Quorum = view is null ? null : ViewQuorum.ForView(view, configuration);
         _snapshotReceiver.Reset();
         Array.Clear(_reports);
         if (view is not null) SendLogReport(attempt: 0, effects);
@@ -217,7 +217,7 @@ internal sealed class LogMember(
     public void OnElectorateEstablished(ElectorateEstablished established, Effects effects)
     {
         if (established.View != View?.Id) return;
-        _rule.Quorum = _rule.Quorum?.WithEstablished(established.Electorate);
+        _commitRule.Quorum = _commitRule.Quorum?.WithEstablished(established.Electorate);
         LocalLeader?.OnRuleChanged(effects);
     }
 
@@ -238,7 +238,7 @@ internal sealed class LogMember(
     /// gets that snapshot, which replaces whatever it applied in the lost part of the history.
     /// </remarks>
     /// <returns>True if the state has been replaced.</returns>
-    public bool TrySkipRevisions(StateEditor editor, Effects effects)
+    public bool TryStartLeadingAfterGap(StateEditor editor, Effects effects)
     {
         if (LocalLeader is not null || Leader != self || View is not { } view) return false;
         while (machine.LastApplied.Position < log.Last.Position)
@@ -407,7 +407,7 @@ internal sealed class LogMember(
         // A member that came back with an empty disk lost only entries from before the term of its return. If the
         // leader's log reaches that term, it has all of these, so the member counts as an ordinary lagging follower.
         // This rule does not apply to a pair.
-        var behindCandidates = _rule.CanSurvivorCommitAlone ? NodeSet.Empty : behindNodes;
+        var behindCandidates = _commitRule.CanSurvivorCommitAlone ? NodeSet.Empty : behindNodes;
         foreach (var node in behindCandidates)
         {
             if (_reports[node.Index] is not { ForgotBefore: > 0 and var diskLossTerm }) continue;
@@ -415,7 +415,7 @@ internal sealed class LogMember(
             if (isLossCoveredByLeader) behindNodes -= node;
         }
 
-        if (!_rule.IsReadQuorum(reportedNodes, behindNodes, view)) return;
+        if (!_commitRule.IsReadQuorum(reportedNodes, behindNodes, view)) return;
         // If this node leads, the members learn that from the entries that it sends.
         if (leader != self) effects.Send(reportedNodes - self, new LogLed(view.Id, leader));
         AcceptLeader(view, leader, effects);
@@ -434,7 +434,7 @@ internal sealed class LogMember(
         }
 
         // A takeover makes the epoch jump, so a gap of that size since the last entry identifies one.
-        var hasTakenOver = _rule.CanSurvivorCommitAlone && view.Members.Count == 1
+        var hasTakenOver = _commitRule.CanSurvivorCommitAlone && view.Members.Count == 1
             && CountEpochsSinceLastEntry(view) > EpochGaps.Takeover;
 
         // After a gap in the epochs (a new generation or a takeover), TrySkipRevisions starts the leader instead.
@@ -463,8 +463,8 @@ internal sealed class LogMember(
     {
         // The leader proposes an identity for the cluster. The first identity in the log is the one that counts.
         var isLogEmpty = log.Last.Position == 0;
-        var proposedIdentity = identity.CreateProposal(Now, view, isLogEmpty);
-        LocalLeader = new LogLeader(self, view, log, _rule, machine, Now, proposedIdentity, effects);
+        var proposedIdentity = identityAssigner.CreateProposal(Now, view, isLogEmpty);
+        LocalLeader = new LogLeader(self, view, log, _commitRule, machine, Now, proposedIdentity, effects);
         MarkCaughtUp(effects);
         foreach (var node in view.Nodes - self)
             if (_reports[node.Index] is { } report)
@@ -493,7 +493,7 @@ internal sealed class LogMember(
     }
 
     /// <summary>Whether this is one of two nodes that may each commit alone, and the peer is in the view.</summary>
-    private bool IsPairWithPeer(View view) => _rule.CanSurvivorCommitAlone && view.Members.Count > 1;
+    private bool IsPairWithPeer(View view) => _commitRule.CanSurvivorCommitAlone && view.Members.Count > 1;
 
     private void StoreBehindRecord(BehindRecord behindRecord, Effects effects)
     {

@@ -100,12 +100,12 @@ internal sealed class AuditTrail
     {
         Invariant.That(record.Number > LastNumber, record.Number, LastNumber);
         LastNumber = record.Number;
-        var ring = record.IsAdministrative ? _administrativeRecords : _otherRecords;
-        ring.Add(record);
+        var queue = record.IsAdministrative ? _administrativeRecords : _otherRecords;
+        queue.Add(record);
         Digest ^= StateDigest.Compute(record);
-        while (ring.Count > MaxRecords || ring.Bytes > MaxBytes)
+        while (queue.Count > MaxRecords || queue.Bytes > MaxBytes)
         {
-            var oldest = ring.RemoveOldest();
+            var oldest = queue.RemoveOldest();
             Digest ^= StateDigest.Compute(oldest);
             evicted?.Add(oldest);
         }

@@ -24,7 +24,7 @@ internal sealed class ClientSessions
     private readonly SortedDictionary<(ulong Opened, ulong Id), LinkedListNode<SessionResult>> _byId = [];
 
     // The sessions, longest idle first. Revisions only grow, so a change just moves its session to the end.
-    private readonly LinkedList<SessionResult> _byRevision = new();
+    private readonly LinkedList<SessionResult> _longestIdleFirst = new();
     private ulong _horizon;
     private ulong _digest;
 
@@ -77,7 +77,7 @@ internal sealed class ClientSessions
         Invariant.That(
             limit > 0 && result.Change.Opened < result.Revision, limit, result.Change.Opened, result.Revision);
         Put(result);
-        while (Count > limit && _byRevision.First is { Value: var longestIdle } first)
+        while (Count > limit && _longestIdleFirst.First is { Value: var longestIdle } first)
         {
             _byId.Remove(GetSessionKey(longestIdle.Change));
             Unlink(first);
@@ -86,12 +86,12 @@ internal sealed class ClientSessions
     }
 
     public IEnumerable<SessionPiece> CreateSnapshotChunks() =>
-        _byRevision.Chunk(MaxPerChunk).Select(results => new SessionPiece(_horizon, results));
+        _longestIdleFirst.Chunk(MaxPerChunk).Select(results => new SessionPiece(_horizon, results));
 
     public void Restore(IEnumerable<SessionPiece> chunks)
     {
         _byId.Clear();
-        _byRevision.Clear();
+        _longestIdleFirst.Clear();
         _horizon = 0;
         _digest = 0;
         foreach (var (horizon, results) in chunks)
@@ -115,13 +115,13 @@ internal sealed class ClientSessions
             _byId.Add(GetSessionKey(result.Change), session);
         }
         session.Value = result;
-        _byRevision.AddLast(session);
+        _longestIdleFirst.AddLast(session);
         _digest ^= StateDigest.Compute(result);
     }
 
     private void Unlink(LinkedListNode<SessionResult> session)
     {
-        _byRevision.Remove(session);
+        _longestIdleFirst.Remove(session);
         _digest ^= StateDigest.Compute(session.Value);
     }
 }

@@ -29,7 +29,7 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     public IReadOnlyList<StateChange> Changes => machine.Changes;
 
     /// <inheritdoc cref="AuditTrail.LastNumber"/>
-    public ulong LastAuditNumber => machine.Trail.LastNumber;
+    public ulong LastAuditNumber => machine.AuditTrail.LastNumber;
 
     /// <summary>
     /// The notices for clients that the command has produced. Each node delivers those for its own clients.

@@ -34,7 +34,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private readonly StateEntries _entries = new();
 
     // The results of commands by their idempotency key, and the same results in the order of their eviction.
-    private readonly SortedDictionary<string, StateResult> _results = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, StateResult> _resultsByKey = new(StringComparer.Ordinal);
     private readonly Queue<KeptResult> _resultsInOrder = new();
     private readonly List<StateChange> _changes = [];
     private readonly List<AuditRecord> _addedAuditRecords = [];
@@ -76,14 +76,14 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// A checksum for comparing the states of two members: the exclusive or of the hashes of all entries, client
     /// sessions and audit records.
     /// </summary>
-    public ulong Digest => _digest ^ _sessions.Digest ^ Trail.Digest;
+    public ulong Digest => _digest ^ _sessions.Digest ^ AuditTrail.Digest;
 
     /// <summary>What the last command changed, in order.</summary>
     public IReadOnlyList<StateChange> Changes => _changes;
 
-    public AuditTrail Trail { get; private set; } = new();
+    public AuditTrail AuditTrail { get; private set; } = new();
 
-    /// <summary>What the last command added to the <see cref="Trail"/>.</summary>
+    /// <summary>What the last command added to the <see cref="AuditTrail"/>.</summary>
     public IReadOnlyList<AuditRecord> AddedAuditRecords => _addedAuditRecords;
 
     /// <summary>The records that the last command evicted from the audit trail.</summary>
@@ -166,7 +166,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     public StateResult? FindRetryResult(StateCommand command)
     {
         if (command.Session is { } session) return _sessions.FindRetryResult(session, LastApplied.Position);
-        return command.Once != "" && _results.TryGetValue(command.Once, out var result) ? result : null;
+        return command.Once != "" && _resultsByKey.TryGetValue(command.Once, out var result) ? result : null;
     }
 
     /// <summary>
@@ -240,7 +240,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             chunks.Add(new StatePiece(Entries: [], results));
         foreach (var sessions in _sessions.CreateSnapshotChunks())
             chunks.Add(new StatePiece(Entries: [], Results: [], sessions));
-        foreach (var records in Trail.CreateSnapshotChunks())
+        foreach (var records in AuditTrail.CreateSnapshotChunks())
             chunks.Add(new StatePiece(Entries: [], Results: [], Sessions: null, records.Pack()));
         Invariant.That(chunks.Count <= SnapshotHead.MaxPieces, chunks.Count);
         Invariant.That(chunks.Sum(chunk => chunk.Entries.Count) == Count, chunks.Count, Count);
@@ -251,8 +251,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         // The next snapshot is due when the log has grown in proportion to this size. The size includes sessions and
         // results. Otherwise, with few entries and many results, a few small commands would trigger a snapshot that
         // rewrites all the results. Only the results beyond the small limit of protocol level 2 count.
-        var countedResults = Math.Max(0, _results.Count - MaxResultsAtLevel2);
-        var size = Bytes + Trail.Bytes + StateLimits.Overhead * (SessionCount + countedResults);
+        var countedResults = Math.Max(0, _resultsByKey.Count - MaxResultsAtLevel2);
+        var size = Bytes + AuditTrail.Bytes + StateLimits.Overhead * (SessionCount + countedResults);
         return new StateSnapshot(new SnapshotHead(LastApplied, Digest, chunks.Count, size, callers, Cluster), chunks);
     }
 
@@ -263,12 +263,12 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             snapshot.At.Position >= LastApplied.Position && snapshot.Chunks.Count == snapshot.Head.Pieces,
             snapshot.At.Position, LastApplied.Position, snapshot.Chunks.Count, snapshot.Head.Pieces);
         _entries.Clear();
-        _results.Clear();
+        _resultsByKey.Clear();
         _resultsInOrder.Clear();
         _changes.Clear();
         _addedAuditRecords.Clear();
         _evictedAuditRecords.Clear();
-        Trail = new AuditTrail();
+        AuditTrail = new AuditTrail();
         Array.Clear(_lastRequests);
         Space.Clear();
         _sessions.Restore(snapshot.Chunks.Select(chunk => chunk.Sessions).OfType<SessionPiece>());
@@ -281,7 +281,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         {
             foreach (var entry in chunk.Entries) StoreEntry(entry);
             foreach (var result in chunk.Results) StoreKeyedResult(result);
-            foreach (var record in chunk.Audit.Unpack<AuditPiece>().Records) Trail.Add(record);
+            foreach (var record in chunk.Audit.Unpack<AuditPiece>().Records) AuditTrail.Add(record);
         }
 
         Invariant.That(Digest == snapshot.Head.Digest, Digest, snapshot.Head.Digest);
@@ -349,7 +349,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 Release(existing, releasedCall.Equals, StateChangeReason.Released);
                 break;
             default:
-                EndIncarnation(action);
+                ReleaseHoldsOfNode(action);
                 break;
         }
     }
@@ -365,7 +365,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     }
 
     /// <summary>Applies <c>NodeLeft</c> or <c>NodeOver</c>, which end the holds of a node's clients.</summary>
-    private void EndIncarnation(StateAction action)
+    private void ReleaseHoldsOfNode(StateAction action)
     {
         var isIncarnationOver = action.Kind == StateActionKind.NodeOver;
         var reason = isIncarnationOver ? StateChangeReason.NodeOver : StateChangeReason.NodeLeft;
@@ -430,7 +430,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public void AddAuditRecord(AuditRecord record)
     {
-        Trail.Add(record, _evictedAuditRecords);
+        AuditTrail.Add(record, _evictedAuditRecords);
         _addedAuditRecords.Add(record);
     }
 
@@ -478,13 +478,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         var maxResults = Level < FeatureLevel.ClientSessions ? MaxResultsAtLevel2 : MaxResults;
         if (_resultsInOrder.Count <= maxResults) return;
         var oldest = _resultsInOrder.Dequeue();
-        _results.Remove(oldest.Once);
+        _resultsByKey.Remove(oldest.Once);
     }
 
     private void StoreKeyedResult(KeptResult keyedResult)
     {
-        _results.Add(keyedResult.Once, keyedResult.Result);
+        _resultsByKey.Add(keyedResult.Once, keyedResult.Result);
         _resultsInOrder.Enqueue(keyedResult);
-        Invariant.That(_results.Count == _resultsInOrder.Count, _results.Count, _resultsInOrder.Count);
+        Invariant.That(_resultsByKey.Count == _resultsInOrder.Count, _resultsByKey.Count, _resultsInOrder.Count);
     }
 }

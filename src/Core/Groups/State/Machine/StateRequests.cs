@@ -32,9 +32,9 @@ public sealed partial record ChangeState(
         StateAction[] actions = [.. Writes.Select(StateValue.ToAction).OfType<StateAction>()];
 
         // Every write must convert to an action, and an addition must be the only write to its key.
-        var isSound = actions.Length == Writes.Count
+        var areWritesValid = actions.Length == Writes.Count
             && Writes.All(write => !write.IsAdded || Writes.Count(other => other.Key == write.Key) == 1);
-        return new StateCommand(Conditions, isSound ? actions : [], Once, Author, Session: Session);
+        return new StateCommand(Conditions, areWritesValid ? actions : [], Once, Author, Session: Session);
     }
 
     ClientRequest IAuditedRequest.WithAuthor(StateAuthor author) => this with { Author = author };

@@ -42,18 +42,18 @@ internal sealed record StateSnapshot(SnapshotHead Head, IReadOnlyList<StatePiece
 
         // The audit records must be readable, have increasing numbers, and be no newer than the snapshot.
         if (!Chunks.All(chunk => chunk.Audit.DecodesAs<AuditPiece>(_ => true))) return false;
-        var trail = new AuditTrail();
+        var auditTrail = new AuditTrail();
         foreach (var record in Chunks.SelectMany(chunk => chunk.Audit.Unpack<AuditPiece>().Records))
         {
-            if (record.Number <= trail.LastNumber || record.Number >= LogPoint.PositionLimit
+            if (record.Number <= auditTrail.LastNumber || record.Number >= LogPoint.PositionLimit
                 || record.Revision > At.Position)
                 return false;
-            trail.Add(record);
+            auditTrail.Add(record);
         }
 
         // The digest also covers the horizon: the revision of the last change by the most recently expired session.
         var horizon = sessions is [.., var last] ? last.Horizon : 0;
-        return (digest ^ trail.Digest ^ horizon) == Head.Digest;
+        return (digest ^ auditTrail.Digest ^ horizon) == Head.Digest;
     }
 }
 

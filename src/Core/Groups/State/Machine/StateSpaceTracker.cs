@@ -114,15 +114,15 @@ internal sealed class StateSpaceTracker(Func<string, StateProcedure?> findOwner)
 
         // Any client may write under "elections/" and "leases/", so only entries of the expected form get a reserve.
         // An election's entry is held exclusively. A lease's entry has an empty value and no holder.
-        if (entry.IsExclusive && IsUnder(ElectionReserve)) return ElectionReserve;
-        if (entry is { Value: "", Holder: null } && IsUnder(LeaseReserve)) return LeaseReserve;
+        if (entry.IsExclusive && HasKeyPrefixOf(ElectionReserve)) return ElectionReserve;
+        if (entry is { Value: "", Holder: null } && HasKeyPrefixOf(LeaseReserve)) return LeaseReserve;
         var isInternalEntry = ClusterEntry.IsMeant(entry.Key);
         if (!isInternalEntry) return null;
         foreach (var reserve in ClusterReserves)
-            if (IsUnder(reserve))
+            if (HasKeyPrefixOf(reserve))
                 return reserve;
         return null;
 
-        bool IsUnder(StateReserve reserve) => entry.Key.StartsWith(reserve.Name, StringComparison.Ordinal);
+        bool HasKeyPrefixOf(StateReserve reserve) => entry.Key.StartsWith(reserve.Name, StringComparison.Ordinal);
     }
 }

@@ -60,7 +60,7 @@ public static class ClusterDescription
     internal static SchedulerInput Of(Situation situation)
     {
         var planningInput = Planner.CreateInput(situation);
-        var lost = FencingNeed.FindLosses(situation).NotKnownOff;
+        var uncleanNodes = FencingNeed.FindLosses(situation).NotKnownOff;
         var input =
             AddOmittedSettings(situation.Configuration, SettingsExporter.Export(planningInput.BuildSchedulerInput()));
         return input with
@@ -74,7 +74,7 @@ public static class ClusterDescription
             ],
             HadQuorum = true,
             Status = situation.Configuration.AllNodes.Select(
-                node => StatusExporter.BuildNodeRecord(planningInput, situation.Table, node, lost.Contains(node))),
+                node => StatusExporter.BuildNodeRecord(planningInput, situation.Table, node, uncleanNodes.Contains(node))),
         };
     }
 
@@ -139,11 +139,11 @@ public static class ClusterDescription
             var onFail = resource.OnFail.Special.Where(each => each.Action == name)
                 .Select(each => ToKeyword(each.Response))
                 .FirstOrDefault();
-            var timeout = FormattableString.Invariant($"{TimeoutOf(name).Ticks / TimeSpan.TicksPerMillisecond}ms");
+            var timeout = FormattableString.Invariant($"{GetTimeout(name).Ticks / TimeSpan.TicksPerMillisecond}ms");
             return new(Id: "", name, IntervalMs: 0, Role.Unknown, Enabled: true, onFail, timeout, Meta: []);
         }
 
-        TimeSpan TimeoutOf(string name) => (TimeSpan)ResourceOptions.GetTimeoutOption(name).GetValue(resource);
+        TimeSpan GetTimeout(string name) => (TimeSpan)ResourceOptions.GetTimeoutOption(name).GetValue(resource);
     }
 
     /// <summary>

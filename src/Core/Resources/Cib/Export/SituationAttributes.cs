@@ -28,21 +28,21 @@ internal static class SituationAttributes
     public static readonly (Func<Situation, long> Get, Func<Situation, long, Situation> With)[] Fields =
     [
         // The members come first, because decoding them creates the situation that the other fields modify.
-        (state => Encode(state.Members), (state, bits) =>
-            ClusterDescription.CreateIdleSituation(state.Configuration, DecodeNodes(state, bits))),
-        (state => Encode(state.KnownOff), (state, bits) => state with { KnownOff = DecodeNodes(state, bits) }),
-        (state => Encode(state.Seen), (state, bits) => state with { Seen = DecodeNodes(state, bits) }),
-        (state => Encode(state.Standby), (state, bits) => state with { Standby = DecodeNodes(state, bits) }),
-        (state => Encode(state.Locked), (state, bits) => state with { Locked = DecodeNodes(state, bits) }),
-        (state => Encode(state.Unsteady), (state, bits) => state with { Unsteady = DecodeNodes(state, bits) }),
-        (state => Encode(state.Flapping), (state, bits) => state with { Flapping = DecodeNodes(state, bits) }),
-        (state => Encode(state.Maintenance), (state, bits) => state with { Maintenance = DecodeNodes(state, bits) }),
-        (state => Encode(state.Leaving), (state, bits) => state with { Leaving = DecodeNodes(state, bits) }),
-        (state => Encode(state.MayMigrate), (state, flag) => state with { MayMigrate = flag != 0 }),
-        (state => (long)state.StateFreshness, (state, number) =>
-            state with { StateFreshness = (StateFreshness)number }),
-        (state => Encode(state.SeenBeforeRestart), (state, bits) =>
-            state with { SeenBeforeRestart = DecodeNodes(state, bits) }),
+        (situation => Encode(situation.Members), (situation, bits) =>
+            ClusterDescription.CreateIdleSituation(situation.Configuration, DecodeNodes(situation, bits))),
+        (situation => Encode(situation.KnownOff), (situation, bits) => situation with { KnownOff = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Seen), (situation, bits) => situation with { Seen = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Standby), (situation, bits) => situation with { Standby = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Locked), (situation, bits) => situation with { Locked = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Unsteady), (situation, bits) => situation with { Unsteady = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Flapping), (situation, bits) => situation with { Flapping = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Maintenance), (situation, bits) => situation with { Maintenance = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Leaving), (situation, bits) => situation with { Leaving = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.MayMigrate), (situation, flag) => situation with { MayMigrate = flag != 0 }),
+        (situation => (long)situation.StateFreshness, (situation, number) =>
+            situation with { StateFreshness = (StateFreshness)number }),
+        (situation => Encode(situation.SeenBeforeRestart), (situation, bits) =>
+            situation with { SeenBeforeRestart = DecodeNodes(situation, bits) }),
     ];
 
     /// <summary>Encodes the cluster-wide fields, each group, and each resource's status on each node.</summary>

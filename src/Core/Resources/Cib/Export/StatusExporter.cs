@@ -68,8 +68,8 @@ internal static class StatusExporter
             CopyState.Unknown => [],
             CopyState.Stopped =>
                 [CreateFinishedOperation("monitor", call: 1, NotRunning) with { Expected = NotRunning }],
-            CopyState.Started => [Start, .. IncomingMigrations()],
-            CopyState.Promoted => [Start, .. IncomingMigrations(), Promote],
+            CopyState.Started => [Start, .. ListIncomingMigrations()],
+            CopyState.Promoted => [Start, .. ListIncomingMigrations(), Promote],
             CopyState.Broken => [Start, FailedMonitor],
             CopyState.BrokenPrimary => [Start, Promote, FailedMonitor],
             CopyState.BrokenRole => [Start, Promote, FailedMonitor with { OnFail = "demote" }],
@@ -82,7 +82,7 @@ internal static class StatusExporter
 
         // A leftover is what remains to be stopped on the source of a migration. A CIB expresses that by recording the
         // finished migration on its target, which is this node.
-        IEnumerable<OperationRecord> IncomingMigrations() =>
+        IEnumerable<OperationRecord> ListIncomingMigrations() =>
             from other in cluster.AllNodes.Select(each => each)
             where input[resource, other] is { State: CopyState.Leftover } leftover && leftover.Peer == node
             select CreateFinishedOperation("migrate_from", call: 3) with { MigrateSource = cluster.NameOf(other) };

@@ -10,13 +10,13 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class FailCount
 {
     private readonly Instance _instance;
-    private readonly bool _isAnonymous;
+    private readonly bool _isInAnonymousClone;
 
     public FailCount(ClusterState state, Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
         _instance = instance;
-        _isAnonymous = instance.EnclosingClone is { Clone.IsUnique: false };
+        _isInAnonymousClone = instance.EnclosingClone is { Clone.IsUnique: false };
         if (node.FailureAttributes.Count == 0) return;
         Count = AddFailCounts(node, count: 0);
         if (instance is { IsContainer: true, Definition.IsImplied: false })
@@ -27,14 +27,14 @@ internal sealed class FailCount
                     Count = new FailCount(contained).AddFailCounts(node, Count);
         }
 
-        var timeout = instance.FailureTimeoutMs;
-        if (Count == 0 || timeout <= 0) return;
+        var timeoutMs = instance.FailureTimeoutMs;
+        if (Count == 0 || timeoutMs <= 0) return;
         long lastFailureMs = 0;
         foreach (var value in FindAttributeValues("last-failure-", node))
             lastFailureMs = Math.Max(lastFailureMs, Written.Milliseconds(value));
 
         // Input.Now is in seconds. If no time of a failure is recorded, the failures do not expire.
-        HasExpired = lastFailureMs > 0 && lastFailureMs + timeout <= state.Input.Now * 1000;
+        HasExpired = lastFailureMs > 0 && lastFailureMs + timeoutMs <= state.Input.Now * 1000;
     }
 
     /// <summary>
@@ -61,7 +61,7 @@ internal sealed class FailCount
     /// </summary>
     private IEnumerable<string> FindAttributeValues(string prefix, Node node)
     {
-        var namePrefix = prefix + (_isAnonymous ? _instance.Definition.Id : _instance.Id);
+        var namePrefix = prefix + (_isInAnonymousClone ? _instance.Definition.Id : _instance.Id);
         var attributes = node.FailureAttributes;
         var low = 0;
         var high = attributes.Count;
@@ -87,6 +87,6 @@ internal sealed class FailCount
         if (operationStart >= 0) suffix = suffix[..operationStart];
         if (suffix.IsEmpty) return true;
         var isInstanceNumber = suffix[0] == ':' && suffix.LastIndexOf(':') == 0;
-        return _isAnonymous && isInstanceNumber;
+        return _isInAnonymousClone && isInstanceNumber;
     }
 }

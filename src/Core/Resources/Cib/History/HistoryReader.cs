@@ -15,7 +15,7 @@ namespace Ocf.Resources.Scheduling;
 /// <c>MultipleActiveHandler</c> and <c>ParameterChangeDetector</c> handle the special cases.
 /// </para>
 /// </remarks>
-internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
+internal sealed class HistoryReader(ClusterState state, InstanceBuilder instanceBuilder)
 {
     // OCF exit codes.
     private const int GenericError = 1;
@@ -129,11 +129,11 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
             [{ Task: "monitor", IntervalMs: 0, ExitCode: NotRunning, Status: OperationStatus.Done }])
             return false;
         // Clone instances, which have a number, and resources whose agent has changed need the full matching.
-        if (state.Find(record.Id) is not { IsPrimitive: true, Number: < 0 } known) return false;
-        var definition = known.Definition;
+        if (state.Find(record.Id) is not { IsPrimitive: true, Number: < 0 } resource) return false;
+        var definition = resource.Definition;
         if (definition.Type != record.Type || definition.Class != record.Class
             || definition.Provider != record.Provider) return false;
-        known.Records[node.Index] = record;
+        resource.Records[node.Index] = record;
         return true;
     }
 
@@ -145,7 +145,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
         var (instance, replay) = MatchRecord(node, record);
         if (instance is null) return;
         var isActive = replay.Role > Role.Stopped;
-        if (replay.IsKnown || isActive) instance.Records[node.Index] = record;
+        if (replay.HasKnownState || isActive) instance.Records[node.Index] = record;
         instance.HasFailedToPromote |= replay.HasFailedToPromote;
         if (replay.IsFailureIgnored) instance.IsFailureIgnored = true;
         if (replay.IsUnusableEverywhere)
@@ -188,17 +188,17 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     /// </summary>
     private bool EvaluateRecordOfGoneNode(Node node, ResourceRecord record)
     {
-        var known = state.Find(record.Id) ?? state.Find(StripInstanceNumber(record.Id));
+        var resource = state.Find(record.Id) ?? state.Find(StripInstanceNumber(record.Id));
         if (!state.Options.FencingEnabled) return false;
-        if (known is null)
+        if (resource is null)
         {
-            known = tree.AddOrphan(record);
-            RemoteNodes.LinkOrphanedConnection(state, known);
+            resource = instanceBuilder.AddOrphan(record);
+            RemoteNodes.LinkOrphanedConnection(state, resource);
         }
         // Nobody has stopped an unmanaged resource, or one on a node under maintenance.
-        var primitive = known.FindPrimitive(StripInstanceNumber(record.Id));
-        if (!known.IsManaged || primitive is { IsManaged: false } || node.IsUnderMaintenance) return true;
-        var replay = new OperationReplay(state, known.Primitives[0], node, record);
+        var primitive = resource.FindPrimitive(StripInstanceNumber(record.Id));
+        if (!resource.IsManaged || primitive is { IsManaged: false } || node.IsUnderMaintenance) return true;
+        var replay = new OperationReplay(state, resource.Primitives[0], node, record);
         if (replay.Role <= Role.Stopped) return false;
         node.MarkForFencing(record.Id + " is thought to be active there");
         return true;
@@ -278,25 +278,25 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     private (Instance? Instance, OperationReplay Replay) MatchRecord(Node node, ResourceRecord record)
     {
         var baseId = StripInstanceNumber(record.Id);
-        var known = state.Find(record.Id) ?? state.Find(baseId);
+        var resource = state.Find(record.Id) ?? state.Find(baseId);
         // An orphan that an earlier record has created may have an instance number in its own id.
-        if (known is { IsOrphan: true, Parent: null }) baseId = known.Id;
-        if (known is not null && HasOtherAgent(known, baseId, record)) state.ObsoleteRecords.Add((record.Id, node));
+        if (resource is { IsOrphan: true, Parent: null }) baseId = resource.Id;
+        if (resource is not null && HasOtherAgent(resource, baseId, record)) state.ObsoleteRecords.Add((record.Id, node));
         // The id now names a group or clone that has no primitive with that id.
-        if (known is not null && known.FindPrimitive(baseId) is null)
-            return (null, new OperationReplay(state, known.Primitives[0], node, record));
+        if (resource is not null && resource.FindPrimitive(baseId) is null)
+            return (null, new OperationReplay(state, resource.Primitives[0], node, record));
 
-        if (known is null)
+        if (resource is null)
         {
-            var orphan = tree.AddOrphan(record);
+            var orphan = instanceBuilder.AddOrphan(record);
             RemoteNodes.LinkOrphanedConnection(state, orphan);
             return (orphan, new OperationReplay(state, orphan, node, record));
         }
 
-        Invariant.That(known.Primitives.Length > 0);
-        var clone = known.Clone is null ? known.EnclosingClone : known;
+        Invariant.That(resource.Primitives.Length > 0);
+        var clone = resource.Clone is null ? resource.EnclosingClone : resource;
         if (clone is not null) return MatchCloneInstance(clone, baseId, node, record);
-        return (known, new OperationReplay(state, known, node, record));
+        return (resource, new OperationReplay(state, resource, node, record));
     }
 
     private (Instance? Instance, OperationReplay Replay) MatchCloneInstance(
@@ -306,7 +306,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
         if (clone.Clone.IsUnique)
         {
             var uniqueInstance =
-                clone.Primitives.FirstOrDefault(each => each.Id == record.Id) ?? tree.AddOrphan(record);
+                clone.Primitives.FirstOrDefault(each => each.Id == record.Id) ?? instanceBuilder.AddOrphan(record);
             return (uniqueInstance, new OperationReplay(state, uniqueInstance, node, record));
         }
 
@@ -314,7 +314,7 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
         // So replay the record against the first instance, and choose the real one afterwards.
         var firstInstance = InstanceBuilder.GetPrimitive(clone.Children[0], baseId);
         var replay = new OperationReplay(state, firstInstance, node, record);
-        var instance = tree.MatchAnonymousInstance(clone, baseId, node, replay.Role > Role.Stopped);
+        var instance = instanceBuilder.MatchAnonymousInstance(clone, baseId, node, replay.Role > Role.Stopped);
         if (record.Id == baseId) clone.HasUnnumberedRecords = true;
 
         // A record that matches no instance still shows that the clone has been probed on the node.
@@ -326,10 +326,10 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder tree)
     /// <summary>
     /// Whether the record's id now belongs to something else: another agent, or a clone instead of a primitive.
     /// </summary>
-    private static bool HasOtherAgent(Instance known, string baseId, ResourceRecord record)
+    private static bool HasOtherAgent(Instance resource, string baseId, ResourceRecord record)
     {
         Invariant.That(record.Id.StartsWith(baseId, StringComparison.Ordinal));
-        var definition = known.FindPrimitive(baseId)?.Definition;
+        var definition = resource.FindPrimitive(baseId)?.Definition;
         return definition is null
             || (definition.Type, definition.Class, definition.Provider) != (record.Type, record.Class, record.Provider);
     }

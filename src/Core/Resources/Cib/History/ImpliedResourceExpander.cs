@@ -90,10 +90,10 @@ internal sealed class ImpliedResourceExpander
     }
 
     private static ResourceDefinition CreateConnection(string node, string container) =>
-        CreateImpliedPrimitive(id: node, provider: "pacemaker", type: "remote", interval: "30s", container);
+        CreateImpliedPrimitive(id: node, provider: "pacemaker", type: "remote", monitorInterval: "30s", container);
 
     private static ResourceDefinition CreateImpliedPrimitive(
-        string id, string provider, string type, string interval, string? container = null) =>
+        string id, string provider, string type, string monitorInterval, string? container = null) =>
         new(ResourceKind.Primitive, id)
         {
             Class = "ocf",
@@ -106,7 +106,7 @@ internal sealed class ImpliedResourceExpander
                 new OperationDefinition(
                     id + "-monitor",
                     "monitor",
-                    Written.Milliseconds(interval),
+                    Written.Milliseconds(monitorInterval),
                     Role.Unknown,
                     Enabled: true,
                     OnFail: null,
@@ -143,7 +143,7 @@ internal sealed class ImpliedResourceExpander
                 Children = replicas,
             },
         };
-        if (bundle.Children is [var inner, ..])
+        if (bundle.Children is [var innerResource, ..])
             children.Add(new ResourceDefinition(
                 ResourceKind.Clone, bundle.Id + (container.PromotedMax > 0 ? "-master" : "-clone"))
             {
@@ -153,9 +153,9 @@ internal sealed class ImpliedResourceExpander
                         ("globally-unique", container.ReplicasPerHost > 1 ? "true" : "false"),
                         ("promotable", container.PromotedMax > 0 ? "true" : "false"),
                         ("promoted-max", FormatNumber(container.PromotedMax))),
-                    .. inner.Meta,
+                    .. innerResource.Meta,
                 ],
-                Children = [inner],
+                Children = [innerResource],
             });
         return bundle with { Children = children };
     }
@@ -163,20 +163,20 @@ internal sealed class ImpliedResourceExpander
     /// <summary>Creates one replica: a group of its container, with an address and a connection if needed.</summary>
     private ResourceDefinition CreateReplica(ResourceDefinition bundle, ContainerDefinition container, int number)
     {
-        var name = $"{bundle.Id}-{FormatNumber(number)}";
-        var id = $"{bundle.Id}-{container.Technology}-{FormatNumber(number)}";
+        var replicaName = $"{bundle.Id}-{FormatNumber(number)}";
+        var containerId = $"{bundle.Id}-{container.Technology}-{FormatNumber(number)}";
         var members = new List<ResourceDefinition>();
-        if (container.FirstAddress is { } first)
+        if (container.FirstAddress is { } firstAddress)
             members.Add(CreateImpliedPrimitive(
-                $"{bundle.Id}-ip-{OffsetAddress(first, number)}", "heartbeat", "IPaddr2", "60s"));
-        members.Add(CreateImpliedPrimitive(id, "heartbeat", container.Technology, "60s"));
+                $"{bundle.Id}-ip-{OffsetAddress(firstAddress, number)}", "heartbeat", "IPaddr2", "60s"));
+        members.Add(CreateImpliedPrimitive(containerId, "heartbeat", container.Technology, "60s"));
         if (container.HasConnection)
         {
-            members.Add(CreateConnection(name, id));
-            AddNode(name, NodeKind.Guest);
+            members.Add(CreateConnection(replicaName, containerId));
+            AddNode(replicaName, NodeKind.Guest);
         }
 
-        return new ResourceDefinition(ResourceKind.Group, name + "-replica") { IsImplied = true, Children = members };
+        return new ResourceDefinition(ResourceKind.Group, replicaName + "-replica") { IsImplied = true, Children = members };
     }
 
     /// <summary>Adds an offset to an IPv4 address. Any other text is returned unchanged.</summary>

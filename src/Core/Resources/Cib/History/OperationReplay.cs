@@ -71,7 +71,7 @@ internal sealed class OperationReplay
     public bool IsFailureIgnored { get; private set; }
 
     /// <summary>False if all operations are pending, or are failures that have expired.</summary>
-    public bool IsKnown { get; private set; }
+    public bool HasKnownState { get; private set; }
 
     public bool HasFailedToPromote { get; private set; }
 
@@ -87,11 +87,11 @@ internal sealed class OperationReplay
     /// <summary>Returns the operations by call number. Those without a number yet come last.</summary>
     public static IReadOnlyList<OperationRecord> SortByCall(ResourceRecord record)
     {
-        var all = record.Operations;
-        for (var index = 1; index < all.Count; index++)
-            if (GetCallOrder(all[index]) < GetCallOrder(all[index - 1]))
-                return [.. all.OrderBy(GetCallOrder)];
-        return all;
+        var operations = record.Operations;
+        for (var index = 1; index < operations.Count; index++)
+            if (GetCallOrder(operations[index]) < GetCallOrder(operations[index - 1]))
+                return [.. operations.OrderBy(GetCallOrder)];
+        return operations;
     }
 
     private static int GetCallOrder(OperationRecord operation) => operation.Call < 0 ? int.MaxValue : operation.Call;
@@ -122,8 +122,8 @@ internal sealed class OperationReplay
     }
 
     /// <summary>Whether a failed monitor or probe has succeeded since, so that the failure no longer counts.</summary>
-    private static bool IsSuperseded(OperationRecord failure, IReadOnlyList<OperationRecord> all) =>
-        HasFailed(failure) && all.Any(later => later.Task == failure.Task && later.IntervalMs == failure.IntervalMs
+    private static bool IsSuperseded(OperationRecord failure, IReadOnlyList<OperationRecord> operations) =>
+        HasFailed(failure) && operations.Any(later => later.Task == failure.Task && later.IntervalMs == failure.IntervalMs
             && later.Call >= failure.Call && later.ChangedAt > failure.ChangedAt && !HasFailed(later));
 
     private void Apply(OperationRecord operation)
@@ -150,7 +150,7 @@ internal sealed class OperationReplay
     private void ApplySuccess(OperationRecord operation)
     {
         Invariant.That(!HasFailed(operation));
-        IsKnown = true;
+        HasKnownState = true;
         switch (operation.Task)
         {
             // A start that was expected to report "not running", and did, has changed nothing.
@@ -227,20 +227,20 @@ internal sealed class OperationReplay
         {
             // Someone else has stopped the unmanaged resource, which is allowed.
             Role = Role.Stopped;
-            IsKnown = true;
+            HasKnownState = true;
             return;
         }
 
         if (IsExpired(operation)) return;
-        IsKnown = true;
-        var isCounted = response != FailureResponse.Ignore;
-        IsUnusableOnNode |= isCounted && IsHardError(operation);
+        HasKnownState = true;
+        var needsRecovery = response != FailureResponse.Ignore;
+        IsUnusableOnNode |= needsRecovery && IsHardError(operation);
 
         // A fatal error rules out all nodes even if failures are ignored, except when it comes from a stop.
         var isFatal = code == NotConfigured || operation.Status == FatalError;
-        var isIgnoredStop = !isCounted && operation.Task == "stop";
+        var isIgnoredStop = !needsRecovery && operation.Task == "stop";
         IsUnusableEverywhere |= isFatal && !isIgnoredStop;
-        HasFailedToPromote |= isCounted && operation.Task == "promote";
+        HasFailedToPromote |= needsRecovery && operation.Task == "promote";
         if (operation.Task == "migrate_to") OutgoingMigration = operation;
         if (response > Response) Response = response;
 

@@ -23,14 +23,14 @@ internal sealed class ParameterChangeDetector(ClusterState state)
     {
         Invariant.That(instance.IsPrimitive);
         if (state.Input.Digest is null || instance.IsOrphan || instance.Definition.IsImplied) return Change.None;
-        var last = (instance.Records[node.Index]?.Operations ?? [])
+        var baseline = (instance.Records[node.Index]?.Operations ?? [])
             .Where(IsBaselineOperation)
             .MaxBy(operation => operation.Call);
-        if (last is not { Digest: not null }) return Change.None;
+        if (baseline is not { Digest: not null }) return Change.None;
 
         // Apart from a start, an operation's checksum is used only if the agent ran to its end.
-        var isComparable = last.Status == OperationStatus.Done || last.Task == "start";
-        return isComparable ? CompareWithOperation(last, instance, node) : Change.None;
+        var isComparable = baseline.Status == OperationStatus.Done || baseline.Task == "start";
+        return isComparable ? CompareWithOperation(baseline, instance, node) : Change.None;
     }
 
     /// <summary>
@@ -49,19 +49,19 @@ internal sealed class ParameterChangeDetector(ClusterState state)
     /// Compares the current parameters with those of the given operation. A reload suffices if the parameters that
     /// require a restart are unchanged.
     /// </summary>
-    private Change CompareWithOperation(OperationRecord last, Instance instance, Node node)
+    private Change CompareWithOperation(OperationRecord baseline, Instance instance, Node node)
     {
-        Invariant.That(last.Digest is not null);
-        var parameters = EvaluateParameters(instance, node, last);
-        if (MatchesDigest(parameters, last.Digest) || MatchesSecureDigest(parameters, last)) return Change.None;
-        var hasOwnParameters = Operations.Find(instance, last.Task, intervalMs: 0) is { Parameters.Count: > 0 };
-        if (hasOwnParameters || last.RestartDigest is null) return Change.Restart;
+        Invariant.That(baseline.Digest is not null);
+        var parameters = EvaluateParameters(instance, node, baseline);
+        if (MatchesDigest(parameters, baseline.Digest) || MatchesSecureDigest(parameters, baseline)) return Change.None;
+        var hasOwnParameters = Operations.Find(instance, baseline.Task, intervalMs: 0) is { Parameters.Count: > 0 };
+        if (hasOwnParameters || baseline.RestartDigest is null) return Change.Restart;
 
         // If the record does not name the parameters that require a restart, all of them do.
-        var restartParameterNames = last.RestartParameters?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var restartParameterNames = baseline.RestartParameters?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var restartParameters =
             parameters.Where(pair => restartParameterNames is null || restartParameterNames.Contains(pair.Key));
-        return MatchesDigest(restartParameters, last.RestartDigest) ? Change.Reload : Change.Restart;
+        return MatchesDigest(restartParameters, baseline.RestartDigest) ? Change.Reload : Change.Restart;
     }
 
     /// <summary>Whether an operation ran with different parameters than it would have now.</summary>

@@ -27,8 +27,8 @@ internal static class AgentScopes
     /// <c>a-node-unfences-itself-once-its-agent-gives-meta-data</c>). Later retries are slower, because some agents
     /// never answer.
     /// </remarks>
-    /// <param name="retries">How often the node has retried since it started.</param>
-    public static TimeSpan GetRetryDelay(ClusterConfiguration cluster, long retries) => retries < QuickRetryCount
+    /// <param name="retryCount">How often the node has retried since it started.</param>
+    public static TimeSpan GetRetryDelay(ClusterConfiguration cluster, long retryCount) => retryCount < QuickRetryCount
         ? new TimeSpan(Math.Clamp(cluster.Timing.Token.Ticks, MinRetryDelay.Ticks, MaxRetryDelay.Ticks))
         : MaxRetryDelay;
 
@@ -44,15 +44,15 @@ internal static class AgentScopes
     /// a node would treat a peer that only lost its storage as off, and not wait for that peer's leases to expire
     /// (scenario <c>a-node-remembers-that-a-silent-agent-unfences</c>).
     /// </summary>
-    /// <param name="isReported">
+    /// <param name="hasLearnedUnfencing">
     /// True if <see cref="UnfencingLearned"/> has reported that the agent unfences. That overrules the agent's
     /// meta-data, or the node would restart in a loop.
     /// </param>
     public static FenceAbilities ApplyRememberedUnfencing(
-        FenceAbilities declared, bool isRememberedAsUnfencing, bool isReported)
+        FenceAbilities declared, bool isRememberedAsUnfencing, bool hasLearnedUnfencing)
     {
         var lacksMetaData = ReferenceEquals(declared, FenceAbilities.Unknown);
-        var unfences = isReported || (isRememberedAsUnfencing && lacksMetaData);
+        var unfences = hasLearnedUnfencing || (isRememberedAsUnfencing && lacksMetaData);
         return unfences ? declared with { Unfences = true } : declared;
     }
 
@@ -108,12 +108,12 @@ internal static class AgentScopes
         var switches = level.Switches;
         // A resource is at risk if it may not run on all nodes at once or is promotable, and if no device of the level
         // cuts it off.
-        var exposed = cluster.Resources.FirstOrDefault(resource =>
+        var unprotectedResource = cluster.Resources.FirstOrDefault(resource =>
             (resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable)
                 && !switches.Any(device => device.Covers(resource)));
-        return exposed is null
+        return unprotectedResource is null
             ? null
-            : $"'{level.Id}' leaves a node its power, and '{exposed.Id}' requires more; give it a power switch";
+            : $"'{level.Id}' leaves a node its power, and '{unprotectedResource.Id}' requires more; give it a power switch";
     }
 
     /// <summary>

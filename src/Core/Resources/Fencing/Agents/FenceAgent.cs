@@ -58,7 +58,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
             var action = _parameters.GetActionOverride("monitor");
             action ??= HealthCheckActions.FirstOrDefault(abilities.SupportsAction);
             // Every agent has the action "metadata", which at least shows that it can be run.
-            return new FenceStep(action ?? "metadata", IsStateless: !CanReportStatus);
+            return new FenceStep(action ?? "metadata", IsStateless: !CanReportPlugStatus);
         }
     }
 
@@ -66,7 +66,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// Whether the agent can report the state of a plug. The success of another query, such as <c>monitor</c>, does not
     /// show that.
     /// </summary>
-    private bool CanReportStatus => _parameters.GetActionOverride("status") is { } customAction
+    private bool CanReportPlugStatus => _parameters.GetActionOverride("status") is { } customAction
         ? customAction == "status" || !FenceParameters.IsQueryAction(customAction)
         : abilities.SupportsAction("status");
 
@@ -76,7 +76,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     /// Whether the agent's own <c>reboot</c> must be used instead of off and then on. For example, the <c>off</c> of
     /// <c>fence_sbd</c> halts a machine, and its <c>on</c> only clears the poison pill without starting the machine.
     /// </summary>
-    private bool NeedsOwnReboot =>
+    private bool NeedsAgentReboot =>
         abilities.SupportsAction("reboot") && !IsFabric && (!CanSwitchOn || RebootsByCycling);
 
     /// <summary>Whether the agent's reboot is a single operation, instead of off and then on.</summary>
@@ -88,7 +88,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
     {
         PowerAction.Off => OffStep(call.SharesLevel),
         PowerAction.On => new FenceStep(_parameters.GetActionOverride("on") ?? "on"),
-        _ when CanReportStatus => new FenceStep(_parameters.GetActionOverride("status") ?? "status"),
+        _ when CanReportPlugStatus => new FenceStep(_parameters.GetActionOverride("status") ?? "status"),
         _ when device.LeavesPower => new FenceStep(
             "status", Refusal: "the agent has no 'status', so no node can find out that it is fenced; use another one"),
         // The agent cannot report a state, so the query only checks that the device responds.
@@ -167,7 +167,7 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
         // The agent's action for a reboot. Null if the cluster switches the node off and on itself, or leaves it off.
         string? rebootAction = null;
         if (device.Reboots)
-            rebootAction = _parameters.GetActionOverride("reboot") ?? (NeedsOwnReboot ? "reboot" : null);
+            rebootAction = _parameters.GetActionOverride("reboot") ?? (NeedsAgentReboot ? "reboot" : null);
 
         // An override that maps the reboot to the off action means that the node is to stay off.
         var staysOff = rebootAction == "off" || rebootAction == offAction;
@@ -177,12 +177,12 @@ public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
         var isPlainOff = action == offAction && offAction != "reboot";
         if (isPlainOff)
             return new FenceStep(
-                offAction, IsStateless: !CanReportStatus, ForbidsOn: staysOff || IsFabric || !CanSwitchOn);
+                offAction, IsStateless: !CanReportPlugStatus, ForbidsOn: staysOff || IsFabric || !CanSwitchOn);
 
         // From here on, the action is a reboot. A reboot would reconnect a storage or network path, so such a path is
         // only switched off. A real reboot leaves no state to verify, and the node needs no "on" afterwards.
         return IsFabric || device.LeavesPower
-            ? new FenceStep("off", IsStateless: !CanReportStatus, ForbidsOn: true)
+            ? new FenceStep("off", IsStateless: !CanReportPlugStatus, ForbidsOn: true)
             : new FenceStep(action, IsStateless: true, ForbidsOn: true);
     }
 

@@ -78,11 +78,11 @@ public sealed class FenceParameters(FencingDevice device)
         if (!IsIdentifier(name)) return "it is no name of a parameter; use letters, digits and '_'";
         if (ActionParameterNames.Contains(Normalize(name)))
             return "the cluster chooses the action of each call; remove it, or write 'action: reboot' beside 'agent'";
-        if (IsEarlyExit(name) && BooleanValues.Contains(Normalize(value)))
+        if (IsHelpOrVersionOption(name) && BooleanValues.Contains(Normalize(value)))
             return "the agent would report success without doing anything; remove it";
         if (name.StartsWith(PacemakerPrefix, StringComparison.Ordinal))
             return ExplainIgnoredPacemakerOption(name, value);
-        return IsOneLine(name, value) ? null : "the agent would read it as several options; write one short line";
+        return IsReadAsSingleOption(name, value) ? null : "the agent would read it as several options; write one short line";
     }
 
     /// <summary>The entry of the node in <c>pcmk_host_map</c>; null if it has none.</summary>
@@ -99,9 +99,9 @@ public sealed class FenceParameters(FencingDevice device)
     /// </summary>
     internal string? GetActionOverride(string action)
     {
-        if (this[$"pcmk_{action}_action"] is not { } custom) return null;
-        var normalized = Normalize(custom);
-        return IsQueryAction(normalized) || FencingActions.Contains(normalized) ? normalized : custom;
+        if (this[$"pcmk_{action}_action"] is not { } configuredAction) return null;
+        var normalized = Normalize(configuredAction);
+        return IsQueryAction(normalized) || FencingActions.Contains(normalized) ? normalized : configuredAction;
     }
 
     /// <summary>
@@ -121,11 +121,11 @@ public sealed class FenceParameters(FencingDevice device)
     /// </summary>
     private string? ExplainIgnoredPacemakerOption(string name, string value) => name.Split('_') switch
     {
-        [_, "host", "map"] => HostMap.Read(value).All(each => IsOneLine(name, each.Plug))
+        [_, "host", "map"] => HostMap.Read(value).All(each => IsReadAsSingleOption(name, each.Plug))
             ? null
             : "the agent would read a plug as several options; shorten it",
         [_, "host", "argument"] =>
-            IsIdentifier(value) && !ActionParameterNames.Contains(Normalize(value)) && !IsEarlyExit(value)
+            IsIdentifier(value) && !ActionParameterNames.Contains(Normalize(value)) && !IsHelpOrVersionOption(value)
                 ? null
                 : "it must name the parameter that takes the plug, or be 'none'",
         [_, "off" or "reboot" or "on" or "status" or "monitor", "action"] when !IsIdentifier(value) =>
@@ -151,28 +151,28 @@ public sealed class FenceParameters(FencingDevice device)
         || name is "plug" or "port" or "nodename"
         || device.Parameters.Any(each => each.Key == HostArgumentParameter && IsSameName(each.Value, name));
 
-    private bool IsFencingAction(string word) =>
-        FencingActions.Contains(Normalize(word)) || IsCustomAction(word, "off") || IsCustomAction(word, "reboot");
+    private bool IsFencingAction(string actionName) =>
+        FencingActions.Contains(Normalize(actionName)) || IsCustomAction(actionName, "off") || IsCustomAction(actionName, "reboot");
 
-    private bool IsSwitchOnAction(string word) =>
-        SwitchOnActions.Contains(Normalize(word)) || IsCustomAction(word, "on");
+    private bool IsSwitchOnAction(string actionName) =>
+        SwitchOnActions.Contains(Normalize(actionName)) || IsCustomAction(actionName, "on");
 
     /// <summary>
     /// Whether a word is a non-standard action that the device has configured for the given standard action.
     /// </summary>
-    private bool IsCustomAction(string word, string action) =>
-        !QueryActions.Concat(FencingActions).Concat(SwitchOnActions).Contains(Normalize(word))
+    private bool IsCustomAction(string actionName, string action) =>
+        !QueryActions.Concat(FencingActions).Concat(SwitchOnActions).Contains(Normalize(actionName))
         && device.Parameters
-            .Any(each => each.Key == $"pcmk_{action}_action" && Normalize(each.Value) == Normalize(word));
+            .Any(each => each.Key == $"pcmk_{action}_action" && Normalize(each.Value) == Normalize(actionName));
 
     /// <summary>Whether the parameter makes an agent print a text and exit with success, without acting.</summary>
-    private static bool IsEarlyExit(string name) => Normalize(name) is "help" or "version";
+    private static bool IsHelpOrVersionOption(string name) => Normalize(name) is "help" or "version";
 
     /// <summary>
     /// Whether an agent reads the option as one line. An agent may split an overlong line, and read its rest as another
     /// option. So such a line is accepted only if it does not contain the name of an action parameter.
     /// </summary>
-    private static bool IsOneLine(string name, string value)
+    private static bool IsReadAsSingleOption(string name, string value)
     {
         var hasLineBreak = value.AsSpan().ContainsAny("\n\r\0\v\f\u0085\u2028\u2029");
         if (hasLineBreak) return false;

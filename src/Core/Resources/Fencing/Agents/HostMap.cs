@@ -16,30 +16,30 @@ public static class HostMap
     public static IReadOnlyList<(string Node, string Plug)> Read(string text)
     {
         var entries = new List<(string, string)>();
-        var token = new StringBuilder();
+        var currentText = new StringBuilder();
         string? node = null; // The current entry's node name, once its colon or equals sign has been read.
         // The loop runs one position past the end, which acts as a separator and completes the last entry.
         for (var i = 0; i <= text.Length; i++)
         {
             if (i == text.Length || IsSeparator(text[i]))
             {
-                if (node is not null) entries.Add((node, token.ToString()));
-                else if (token.Length > 0) entries.Add((token.ToString(), ""));
+                if (node is not null) entries.Add((node, currentText.ToString()));
+                else if (currentText.Length > 0) entries.Add((currentText.ToString(), ""));
                 node = null;
-                token.Clear();
+                currentText.Clear();
             }
             else if (node is null && text[i] is ':' or '=')
             {
-                node = token.ToString();
-                token.Clear();
+                node = currentText.ToString();
+                currentText.Clear();
             }
-            else if (text[i] != '\\') token.Append(text[i]);
+            else if (text[i] != '\\') currentText.Append(text[i]);
             else if (i + 1 < text.Length && text[i + 1] is not ('\n' or '\r'))
             {
                 // Skip the backslash, and keep the character that it escapes. A backslash before a line break, or at
                 // the end of the text, is just dropped.
                 i++;
-                token.Append(text[i]);
+                currentText.Append(text[i]);
             }
         }
 

@@ -33,9 +33,9 @@ internal sealed class DeviceHealthTable(ClusterConfiguration configuration)
     {
         var table = new DeviceHealthTable(next);
         foreach (var device in next.Fencing)
-            if (configuration.Fencing.FirstOrDefault(each => each.Id == device.Id) is { } known)
+            if (configuration.Fencing.FirstOrDefault(each => each.Id == device.Id) is { } previousDevice)
                 table._previousDoubters[device.Index] =
-                    (GetDoubters(known) | _previousDoubters[known.Index]) & next.AllNodes;
+                    (GetDoubters(previousDevice) | _previousDoubters[previousDevice.Index]) & next.AllNodes;
         return table;
     }
 

@@ -28,11 +28,11 @@ namespace Ocf.Resources;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration) : IFenceDevices, IFindingSource
 {
-    private static readonly FindingKind WeakLevel = new(
+    private static readonly FindingKind WeakLevelFinding = new(
         "fencing-level-too-weak", "cannot be fenced by one of its levels: {why}",
         "add a device to that level, or change the resource's 'requires'");
 
-    private static readonly FindingKind UnfencedResource = new(
+    private static readonly FindingKind UnfencedResourceFinding = new(
         "resource-survives-fencing",
         "knows that {resource} may run twice, because fencing by {level} does not stop it",
         "fence by power, or add a device that cuts the network of {resource} to that level")
@@ -85,11 +85,11 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         from level in configuration.LevelsOf(self)
         let why = AgentScopes.ExplainInsufficientLevel(configuration, level)
         where why is not null
-        select WeakLevel.Of(why);
+        select WeakLevelFinding.Of(why);
 
     private IEnumerable<Finding> UnfencedResourceFindings =>
         from gap in FencingGap.FindAll(configuration)
-        select UnfencedResource.About(gap.Resource.Id, gap.Level.Id);
+        select UnfencedResourceFinding.About(gap.Resource.Id, gap.Level.Id);
 
     /// <summary>The members and remote nodes of the current view.</summary>
     private NodeSet PresentNodes => _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
@@ -189,13 +189,13 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         Invariant.That(_view is not null && _view.Contains(self));
         var memberCount = _view.Members.Count;
         // This node's position among the members, which decides in which rounds it checks a device.
-        var rank = (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count;
+        var ownPosition = (_view.Nodes & NodeSet.FirstNodes(self.Index)).Count;
         foreach (var device in configuration.Fencing.Where(each => each.IsShared))
         {
             // This node's own plug is left out, because a management board may be out of reach for its own node.
             var targets = (device.Targets & PresentNodes) - self;
             var fencesMembers = targets.Overlaps(_view.Nodes);
-            var isOwnTurn = (round + device.Index) % memberCount == rank;
+            var isOwnTurn = (round + device.Index) % memberCount == ownPosition;
 
             // The first round checks every device, and later rounds take turns. A device that fences only remote nodes
             // is left to the coordinator.
@@ -326,12 +326,12 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     private void AnswerTest(PlugCheck test, string? ownProblem, Effects effects)
     {
         Invariant.That(test.Client is not null);
-        var asked = test.QueriedNodes.ToList();
+        var queriedNodes = test.QueriedNodes.ToList();
         var problems = test.FindProblems(PresentNodes, configuration);
-        if (ownProblem is not null) asked.Add(self);
+        if (ownProblem is not null) queriedNodes.Add(self);
         if (ownProblem is not (null or "")) problems.Add(new(self, ownProblem));
-        string[] names = [.. asked.Select(configuration.NameOf)];
-        var problem = PlugCheck.SummarizeProblems(problems, asked.Count, configuration);
+        string[] names = [.. queriedNodes.Select(configuration.NameOf)];
+        var problem = PlugCheck.SummarizeProblems(problems, queriedNodes.Count, configuration);
 
         // A client gets one answer for each device, and the last one is marked.
         var isLast = !_pendingChecks.Values.Concat(_delegatedTests.Values).Any(each => each.Client == test.Client);

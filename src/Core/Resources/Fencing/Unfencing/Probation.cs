@@ -58,7 +58,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private (NodeSet Peers, Instant At) _lostContacts;
 
     // When the record was last renewed, since when the links have been healthy, and when a member was last heard.
-    private Instant _changedAt;
+    private Instant _recordRenewedAt;
     private Instant _healthySince;
     private Instant _lastHeardAt;
     private string _boot = "";
@@ -86,7 +86,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// Whether this node can be put on probation: it is not leaving, the window is enabled, and one of its devices lets
     /// it return from a fencing by itself.
     /// </summary>
-    private bool IsApplicable => !_isLeaving && FenceLoopWindow > TimeSpan.Zero && configuration.Fencing.Any(
+    private bool IsProbationPossible => !_isLeaving && FenceLoopWindow > TimeSpan.Zero && configuration.Fencing.Any(
         device => (device.IsWatchdog || device.LeavesPower) && device.Targets.Contains(self));
 
     private bool HasWatchdogWithoutPill => configuration.FindWatchdog(self) is { IsPoisonPill: false };
@@ -127,7 +127,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
         }
 
         if (_record.IsInForce) EndProbationIfDue(now, storage, effects);
-        else WatchForFencing(now, storage, effects);
+        else RecordSuspicion(now, storage, effects);
         DelaysUnfencing = _record.IsInForce && now - _lastHeardAt < ObservationPeriod;
         if (_record != _persistedRecord)
         {
@@ -158,14 +158,14 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private void OnStarted(Instant now, Started started, Effects effects)
     {
         _boot = started.Boot;
-        _changedAt = now;
+        _recordRenewedAt = now;
         _persistedRecord = started.Records.OfType<ProbationRecord>().SingleOrDefault() ?? EmptyRecord;
         _record = _persistedRecord;
         // The machine has rebooted since the record was written, presumably because its watchdog fired.
         var wasReset = _record.Boot != _boot && configuration.FindWatchdog(self) is not null;
         var wasFencedWhileDegraded = !_record.Peers.IsEmpty && (_record.IsInForce || wasReset);
         var isFirstRecordedReset = wasReset && _record is { Boot: not "", Relapses: 0 };
-        if (IsApplicable && wasFencedWhileDegraded)
+        if (IsProbationPossible && wasFencedWhileDegraded)
         {
             StartProbation(now, effects);
         }
@@ -223,7 +223,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// While not on probation, records each loss of contact that may get this node fenced. This must be stored in
     /// advance, because a reset leaves no time to write.
     /// </summary>
-    private void WatchForFencing(Instant now, StorageAccess storage, Effects effects)
+    private void RecordSuspicion(Instant now, StorageAccess storage, Effects effects)
     {
         var hasLostContactOverBadLink = GetRecentPeers(_badLinks, now).Overlaps(GetRecentPeers(_lostContacts, now));
         var mayBeFencedForBadLinks = hasLostContactOverBadLink || IsFencedAndKeptOut(now, storage);
@@ -233,11 +233,11 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
             && HasWatchdogWithoutPill;
         var mayBeFenced = mayBeFencedForBadLinks || mayBeReset;
         var isRecordSupported = _quorumDecision is { View.Level: >= FeatureLevel.Admission };
-        if (mayBeFenced && isRecordSupported && IsApplicable)
+        if (mayBeFenced && isRecordSupported && IsProbationPossible)
         {
             var peers = mayBeFencedForBadLinks ? _record.Peers | _badLinks.Peers : _record.Peers;
             _record = _record with { Boot = _boot, Peers = peers };
-            _changedAt = now;
+            _recordRenewedAt = now;
         }
 
         if (_record != EmptyRecord) ResolveSuspicion(now, storage, effects);
@@ -249,10 +249,10 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private void ResolveSuspicion(Instant now, StorageAccess storage, Effects effects)
     {
-        var recordAge = now - _changedAt;
+        var recordAge = now - _recordRenewedAt;
         var wasFencedOverBadLinks = storage == StorageAccess.Cut && !_record.Peers.IsEmpty;
         var wasSpared = _quorumDecision is { Quorate: true } && recordAge >= SuspicionTimeout;
-        if (!IsApplicable || recordAge >= FenceLoopWindow) _record = EmptyRecord;
+        if (!IsProbationPossible || recordAge >= FenceLoopWindow) _record = EmptyRecord;
         else if (wasFencedOverBadLinks) StartProbation(now, effects);
         else if (wasSpared) _record = _record.Relapses == 0 ? EmptyRecord : _record with { Peers = NodeSet.Empty };
     }
@@ -274,7 +274,7 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private void StartProbation(Instant now, Effects effects)
     {
         if (!_record.IsInForce) _record = _record with { IsInForce = true, Relapses = _record.Relapses + 1 };
-        _changedAt = now;
+        _recordRenewedAt = now;
         _healthySince = now;
         _lastHeardAt = now;
 
@@ -295,10 +295,10 @@ internal sealed class Probation(NodeId self, ClusterConfiguration configuration)
     private void EndProbationIfDue(Instant now, StorageAccess storage, Effects effects)
     {
         var isBack = _quorumDecision is { Quorate: true } && storage == StorageAccess.Open;
-        var hasTimeLeft = now - _healthySince < RequiredHealthyTime && now - _changedAt < FenceLoopWindow;
-        if (IsApplicable && !isBack && hasTimeLeft) return;
-        _record = IsApplicable ? _record with { Peers = NodeSet.Empty, IsInForce = false } : EmptyRecord;
-        _changedAt = now;
+        var hasTimeLeft = now - _healthySince < RequiredHealthyTime && now - _recordRenewedAt < FenceLoopWindow;
+        if (IsProbationPossible && !isBack && hasTimeLeft) return;
+        _record = IsProbationPossible ? _record with { Peers = NodeSet.Empty, IsInForce = false } : EmptyRecord;
+        _recordRenewedAt = now;
         _lostContacts = default;
         effects.Raise(new PeersIgnored(NodeSet.Empty, OnlyWithQuorum: false));
     }

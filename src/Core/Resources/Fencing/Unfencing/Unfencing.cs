@@ -86,7 +86,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     private bool _isQuorate;
 
     // Whether the wait for quorum before the unfencing has timed out.
-    private bool _isJoinOverdue;
+    private bool _hasQuorumWaitTimedOut;
     private int _protocolLevelAtStart;
     private long _lastCallId;
 
@@ -141,7 +141,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     /// its restart. The wait for quorum is bounded, because the node may need the fenced network to join, or be the
     /// last of a pair. At a protocol level without announcements, it is better to restart before joining.
     /// </remarks>
-    private bool MayRestart => _isQuorate || _isJoinOverdue || ProtocolLevel < FeatureLevel.StorageRestarts;
+    private bool MayRestart => _isQuorate || _hasQuorumWaitTimedOut || ProtocolLevel < FeatureLevel.StorageRestarts;
 
     private int ProtocolLevel => _view?.Level ?? _protocolLevelAtStart;
 
@@ -255,7 +255,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
 
     private void OnJoinOverdue(Effects effects)
     {
-        _isJoinOverdue = true;
+        _hasQuorumWaitTimedOut = true;
         UnfenceIfAllowed(effects);
     }
 
@@ -369,7 +369,7 @@ public sealed class Unfencing : IComponent, IDescribed, IFindingSource
     /// <summary>Starts the bounded wait for quorum that precedes the unfencing.</summary>
     private void AwaitQuorum(Effects effects)
     {
-        _isJoinOverdue = false;
+        _hasQuorumWaitTimedOut = false;
         effects.After(JoinTimeout, new JoinOverdue());
         UnfenceIfAllowed(effects);
     }

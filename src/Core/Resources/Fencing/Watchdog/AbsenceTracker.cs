@@ -76,7 +76,7 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
 
         foreach (var absence in _absences)
         {
-            absence.Reporters = NodeSet.Empty;
+            absence.ReportingMembers = NodeSet.Empty;
             SendReport(absence, effects);
         }
 
@@ -111,17 +111,17 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         }
         else if (report.View == _view.Id && FindAbsence(report.Node) is { } absence)
         {
-            var counted = absence.BackdateToPeriodStart(report.WithoutLease);
+            var reportedTime = absence.BackdateToPeriodStart(report.WithoutLease);
             if (_view.Electorates is null)
             {
-                absence.Reporters += from;
-                absence.TimeWithoutLease[from.Index] = counted;
+                absence.ReportingMembers += from;
+                absence.TimeWithoutLease[from.Index] = reportedTime;
             }
-            else if (counted > absence.TimeWithoutLease[self.Index])
+            else if (reportedTime > absence.TimeWithoutLease[self.Index])
             {
                 // With electorates any member's count is valid for the whole cluster, so adopt the longest.
                 absence.IsCounting = true;
-                absence.TimeWithoutLease[self.Index] = counted;
+                absence.TimeWithoutLease[self.Index] = reportedTime;
             }
             if (report.HasPill) absence.RecordPillAge(report.PillAge);
         }
@@ -149,7 +149,7 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         var period = WatchdogTimes.Of(absence.Device).Period;
         if (_view?.Electorates is null || absence.IsCounting)
         {
-            var countingMembers = (isQuorate ? absence.Reporters : NodeSet.Empty) + self;
+            var countingMembers = (isQuorate ? absence.ReportingMembers : NodeSet.Empty) + self;
             foreach (var member in countingMembers) absence.TimeWithoutLease[member.Index] += period;
         }
 
@@ -171,7 +171,7 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         // Find the members that may have granted a lease within the timeout. They must not be enough for a lease.
         var mayHaveGranted = configuration.MemberNodes;
         var withoutRecentGrant =
-            (absence.Reporters + self).Where(member => absence.TimeWithoutLease[member.Index] >= timeout);
+            (absence.ReportingMembers + self).Where(member => absence.TimeWithoutLease[member.Index] >= timeout);
         mayHaveGranted -= withoutRecentGrant;
         var votes = new Votes(configuration.Nodes);
         var isNeverReconfigured = configuration.Agreed.Number == 0;
@@ -214,12 +214,12 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         public bool IsCounting { get; set; }
 
         /// <summary>
-        /// The time for which each member has granted no lease. Valid for this node and the <see cref="Reporters"/>.
+        /// The time for which each member has granted no lease. Valid for this node and the <see cref="ReportingMembers"/>.
         /// </summary>
         public TimeSpan[] TimeWithoutLease { get; } = new TimeSpan[NodeSet.Capacity];
 
         /// <summary>The members that have reported in this view.</summary>
-        public NodeSet Reporters { get; set; }
+        public NodeSet ReportingMembers { get; set; }
 
         /// <summary>The age of the node's poison pill; null until one is known to be written.</summary>
         public TimeSpan? PillAge { get; set; }

@@ -20,10 +20,10 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 {
     // The watchdog that the configuration asks for, in the form in which it is stored once armed: the boot id, the
     // Terms (the timeout and whether it has a poison pill), and the paths of the device file and the pill disk.
-    private ArmedBoot _configured = ArmedBoot.Create(boot: "", device);
+    private ArmedBoot _configuredWatchdog = ArmedBoot.Create(boot: "", device);
 
     // The stored record of the watchdog that was last armed in this boot; null if there is none.
-    private ArmedBoot? _lastArmed;
+    private ArmedBoot? _lastArmedWatchdog;
 
     // The settings that were last reported in WatchdogOpened. Null before any report. After a reported failure it is
     // default(WatchdogTerms), which means "no watchdog".
@@ -50,7 +50,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// Whether the watchdog was armed with different settings, which the other nodes may still use for their wait.
     /// </summary>
     public bool HaveSettingsChanged =>
-        _lastArmed is not null && (_lastArmed.Terms, _lastArmed.Disk) != (_configured.Terms, _configured.Disk);
+        _lastArmedWatchdog is not null && (_lastArmedWatchdog.Terms, _lastArmedWatchdog.Disk) != (_configuredWatchdog.Terms, _configuredWatchdog.Disk);
 
     /// <summary>Whether this incarnation has opened the device, or has tried to.</summary>
     public bool IsOpen { get; private set; }
@@ -62,7 +62,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     public string Problem { get; private set; } = "";
 
     /// <summary>Whether this incarnation has fed the watchdog, and has reported that.</summary>
-    public bool IsArmed => _reportedTerms == _configured.Terms;
+    public bool IsArmed => _reportedTerms == _configuredWatchdog.Terms;
 
     /// <summary>Whether the watchdog is being stopped periodically, because fencing is disarmed.</summary>
     public bool IsKeptStopped { get; private set; }
@@ -70,13 +70,13 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>
     /// While fencing is disarmed: why an earlier incarnation's watchdog may still be running, or null if none is.
     /// </summary>
-    public string? WhyNotStopped => _lastArmed is null ? null : _whyNotStopped;
+    public string? WhyNotStopped => _lastArmedWatchdog is null ? null : _whyNotStopped;
 
     public void OnStarted(Started started)
     {
-        _configured = _configured with { Boot = started.Boot };
-        _lastArmed = started.Records.OfType<ArmedBoot>().SingleOrDefault(each => each.Boot == started.Boot);
-        IsInherited = _lastArmed is not null;
+        _configuredWatchdog = _configuredWatchdog with { Boot = started.Boot };
+        _lastArmedWatchdog = started.Records.OfType<ArmedBoot>().SingleOrDefault(each => each.Boot == started.Boot);
+        IsInherited = _lastArmedWatchdog is not null;
     }
 
     public void Feed(Effects effects)
@@ -94,7 +94,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// Resets the node. An inherited watchdog is left to expire instead of being opened, because opening feeds it, and
     /// each restart of the daemon would do so again.
     /// </summary>
-    public void LetExpire(Effects effects)
+    public void ResetOrLetExpire(Effects effects)
     {
         Invariant.That(device is not null);
         if (IsResetting) return;
@@ -127,11 +127,11 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// <summary>Stops a watchdog that the configuration no longer has. No other node may rely on it any more.</summary>
     public void StopPreviousWatchdog(Effects effects)
     {
-        if (_lastArmed is not { } previous) return;
-        var isStillConfigured = device is not null && previous.File == _configured.File;
+        if (_lastArmedWatchdog is not { } previous) return;
+        var isStillConfigured = device is not null && previous.File == _configuredWatchdog.File;
         if (isStillConfigured) return;
         RequestStop(previous, effects);
-        _lastArmed = null;
+        _lastArmedWatchdog = null;
         if (device is null) effects.Delete(new RecordRange(ArmedBoot.Wire.Tag, First: 0, Last: 0));
     }
 
@@ -142,7 +142,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// </summary>
     public void KeepStopped(Effects effects)
     {
-        if (_lastArmed is not { } previous) return;
+        if (_lastArmedWatchdog is not { } previous) return;
         if (!IsKeptStopped) _whyNotStopped = "its driver has yet to answer";
         if (!_isStopping) RequestStop(previous, effects);
         IsKeptStopped = true;
@@ -174,17 +174,17 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
         var mustReport = isFed ? !IsArmed : _reportedTerms is null;
         if (mustReport)
         {
-            var armed = isFed ? _configured.Terms : default;
-            _reportedTerms = armed;
-            effects.Raise(new WatchdogOpened(armed));
+            var armedTerms = isFed ? _configuredWatchdog.Terms : default;
+            _reportedTerms = armedTerms;
+            effects.Raise(new WatchdogOpened(armedTerms));
         }
 
         if (!isFed) return false;
-        var mustStore = _lastArmed != _configured && protocolLevel >= FeatureLevel.ArmedWatchdogs;
+        var mustStore = _lastArmedWatchdog != _configuredWatchdog && protocolLevel >= FeatureLevel.ArmedWatchdogs;
         if (!mustStore) return true;
         StopPreviousWatchdog(effects);
-        _lastArmed = _configured;
-        effects.Write(_lastArmed);
+        _lastArmedWatchdog = _configuredWatchdog;
+        effects.Write(_lastArmedWatchdog);
         return true;
     }
 
@@ -199,7 +199,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     {
         if (!reply.IsBusy || _reportedTerms is not null) return false;
         _busySince ??= now;
-        var timeUntilWatchdogFires = new WatchdogTimes(_configured.Terms.Timeout).Fires;
+        var timeUntilWatchdogFires = new WatchdogTimes(_configuredWatchdog.Terms.Timeout).Fires;
         return now - _busySince.Value < timeUntilWatchdogFires;
     }
 
@@ -216,8 +216,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
 
     private void RequestStop(ArmedBoot previous, Effects effects)
     {
-        var stopped = previous.ToDevice(self);
+        var deviceToStop = previous.ToDevice(self);
         _lastCallId--;
-        effects.Ask(new PowerCall(_lastCallId, stopped, self, PowerAction.On, WatchdogTimes.Of(stopped).Fires));
+        effects.Ask(new PowerCall(_lastCallId, deviceToStop, self, PowerAction.On, WatchdogTimes.Of(deviceToStop).Fires));
     }
 }

@@ -64,7 +64,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     private readonly SpareLease _spareLease;
 
     // Reads this node's slot on the shared disk; null if the watchdog has no poison pill.
-    private readonly SharedPoisonPill? _pill;
+    private readonly SharedPoisonPill? _pillReader;
     private ClusterConfiguration _configuration;
     private QuorumDecided? _quorumDecision;
 
@@ -72,7 +72,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     private (ulong Hash, Votes Tally) _votes;
 
     // The quorum rules of the current view; null if only the plain majority or 'two-node' applies.
-    private ViewQuorum? _quorum;
+    private ViewQuorum? _viewQuorum;
     private SelfFencingChanged? _lastReadiness;
     private ulong _incarnation;
 
@@ -101,7 +101,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         _ownWatchdog = new OwnWatchdog(self, _watchdogConfiguration);
         _spareLease = new SpareLease(self);
         if (_watchdogConfiguration is { IsPoisonPill: true })
-            _pill = new SharedPoisonPill(self, _watchdogConfiguration);
+            _pillReader = new SharedPoisonPill(self, _watchdogConfiguration);
     }
 
     public static ComponentKind Kind { get; } = new("self-fencing", "watchdog", Family: 15)
@@ -130,8 +130,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             if (_configuration.Properties.IsFencingDisarmed)
                 yield return _ownWatchdog.WhyNotStopped is { } why ? StillArmedFinding.Of(why) : DisarmedFinding.Of();
             else if (_ownWatchdog.Problem != "") yield return WatchdogUnusableFinding.Of(_ownWatchdog.Problem);
-            if (_pill is null || _watchdogConfiguration is null) yield break;
-            var problem = _pill.Problem;
+            if (_pillReader is null || _watchdogConfiguration is null) yield break;
+            var problem = _pillReader.Problem;
             if (problem == "") yield break;
             var device = _watchdogConfiguration.Id;
             yield return PillUnreadableFinding.About(device, problem);
@@ -140,7 +140,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     }
 
     /// <summary>Whether only a poison pill can fence this node, and the node has not registered on that disk.</summary>
-    private bool LacksPillRegistration => _pill is { IsRegistered: false }
+    private bool LacksPillRegistration => _pillReader is { IsRegistered: false }
         && _configuration.LevelsOf(_self).All(level => level.Devices.Any(each => each.IsWatchdog || each.IsKdump));
 
     public void Step(in Input input, Effects effects)
@@ -183,16 +183,16 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
                 break;
             case LeaseGranted granted
                 when granted.View == _quorumDecision?.View.Id && _spareLease.MatchesRequest(granted):
-                if (_quorum is not null) _spareLease.OnGranted(input.From, _quorum);
+                if (_viewQuorum is not null) _spareLease.OnGranted(input.From, _viewQuorum);
                 break;
-            case SpareLeaseDue due when _spareLease.IsHeldAt(due) && _quorumDecision is { IsPending: true }:
+            case SpareLeaseDue due when _spareLease.IsGrantedForTimer(due) && _quorumDecision is { IsPending: true }:
                 UseSpareLease(effects);
                 break;
             case LeaseDue when !_isRequestingLeases:
                 RegisterOnPillDisk(effects);
                 break;
             case LeaseDue due
-                when due.Number == _requestNumber && (_quorumDecision?.Quorate == true || _pill is not null):
+                when due.Number == _requestNumber && (_quorumDecision?.Quorate == true || _pillReader is not null):
                 RenewLease(effects);
                 break;
             case LeaseRepeatDue due when due.Number == _requestNumber && !_isFedForRequest:
@@ -201,7 +201,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             case PowerReply reply when _ownWatchdog.IsAwaitedReply(reply):
                 OnWatchdogReply(input.Now, reply, effects);
                 break;
-            case PowerReply reply when !_isRequestingLeases && _pill?.IsForLaterIncarnation(reply) == true:
+            case PowerReply reply when !_isRequestingLeases && _pillReader?.IsForLaterIncarnation(reply) == true:
                 effects.Raise(new IncarnationRefused("finds a spent poison pill above its incarnation", reply.Life));
                 break;
             case PowerReply reply:
@@ -245,8 +245,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         _hasLeft = true;
         // A node without a configured watchdog may detach even if no majority knows of the detach. The other nodes may
         // then still rely on a watchdog that an earlier incarnation armed, so that watchdog must keep running.
-        var keepsRunning = departing.KeepsWatchdog || (departing.Detaches && _watchdogConfiguration is null);
-        if (!keepsRunning) _ownWatchdog.Stop(effects);
+        var mustWatchdogKeepRunning = departing.KeepsWatchdog || (departing.Detaches && _watchdogConfiguration is null);
+        if (!mustWatchdogKeepRunning) _ownWatchdog.Stop(effects);
     }
 
     private void OnWatchdogReply(Instant now, PowerReply reply, Effects effects)
@@ -263,15 +263,15 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     /// </summary>
     private void OnPillReply(PowerReply reply, Effects effects)
     {
-        if (_pill is null) return;
+        if (_pillReader is null) return;
 
         // A null verdict decides nothing. Before the first lease request, a read only registers this incarnation.
-        var verdict = _pill.OnReply(reply);
+        var verdict = _pillReader.OnReply(reply);
         if (verdict is not { } mayKeepRunning || !_isRequestingLeases) return;
         if (mayKeepRunning) FeedOncePerRequest(effects);
-        else _ownWatchdog.LetExpire(effects);
+        else _ownWatchdog.ResetOrLetExpire(effects);
         // The disk is trusted from now on, so read again at once: that read registers this incarnation.
-        if (_pill.HasJustRecognisedDisk) ReadPillSlot(_pill, effects);
+        if (_pillReader.HasJustRecognisedDisk) ReadPillSlot(_pillReader, effects);
     }
 
     private void ReadPillSlot(SharedPoisonPill pill, Effects effects)
@@ -285,7 +285,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         var isReady = _ownWatchdog.IsArmed && !LacksPillRegistration;
         var obstacle = "";
         if (!_ownWatchdog.IsArmed && _ownWatchdog.Problem != "") obstacle = "its watchdog cannot be used";
-        else if (LacksPillRegistration && _pill is { Problem: not "" }) obstacle = "no poison pill can reach it";
+        else if (LacksPillRegistration && _pillReader is { Problem: not "" }) obstacle = "no poison pill can reach it";
         if (_lastReadiness?.IsReady == isReady && _lastReadiness.Obstacle == obstacle) return;
         _lastReadiness = new SelfFencingChanged(isReady, obstacle);
         effects.Raise(_lastReadiness);
@@ -298,9 +298,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         _ownWatchdog.OnStarted(started);
         if (_watchdogConfiguration is null) return;
         effects.Raise(new LeaseChanged(IsHeld: false));
-        _pill?.OnStarted(started, _ownWatchdog.HaveSettingsChanged);
+        _pillReader?.OnStarted(started, _ownWatchdog.HaveSettingsChanged);
         // In the same boot, the watchdog has kept running since the node's previous process ended.
-        _isRequestingLeases = _pill is { IsSameBoot: true };
+        _isRequestingLeases = _pillReader is { IsSameBoot: true };
         _ownWatchdog.IsInherited |= _isRequestingLeases;
         if (_isRequestingLeases) StartLeaseRequest(effects);
         else RegisterOnPillDisk(effects);
@@ -313,8 +313,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     private void RegisterOnPillDisk(Effects effects)
     {
         Invariant.That(_watchdogConfiguration is not null && !_isRequestingLeases);
-        if (_pill is not { IsRegistered: false }) return;
-        ReadPillSlot(_pill, effects);
+        if (_pillReader is not { IsRegistered: false }) return;
+        ReadPillSlot(_pillReader, effects);
         effects.After(WatchdogTimes.Of(_watchdogConfiguration).Period, new LeaseDue(_requestNumber));
     }
 
@@ -324,7 +324,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             decided.View.Id != _quorumDecision?.View.Id || decided.Quorate != _quorumDecision.Quorate;
         Invariant.That(decided.View.Contains(_self));
         _quorumDecision = decided;
-        _quorum = ViewQuorum.ForView(decided.View, _configuration);
+        _viewQuorum = ViewQuorum.ForView(decided.View, _configuration);
         if (!hasViewOrQuorumChanged || _hasLeft) return;
         if (_watchdogConfiguration is null)
         {
@@ -341,12 +341,12 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
             return;
         }
 
-        _pill?.OnView(decided.View, IsKnownToLaterQuorums(decided), effects);
+        _pillReader?.OnView(decided.View, IsKnownToLaterQuorums(decided), effects);
         // Opening the device feeds it. So leave an inherited watchdog alone while another node may still be waiting
         // for it to reset the earlier incarnation.
         if (!_ownWatchdog.IsInherited || IsKnownToLaterQuorums(decided))
         {
-            _pill?.TrustDisk();
+            _pillReader?.TrustDisk();
             if (!_ownWatchdog.IsOpen) _ownWatchdog.Feed(effects);
         }
 
@@ -377,7 +377,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         // A grant for a request that was sent before the device was open could predate the watchdog's start.
         _wasOpenAtRequest = _ownWatchdog.IsOpen;
         effects.After(WatchdogTimes.Of(_watchdogConfiguration).Period, new LeaseDue(_requestNumber));
-        if (_pill is not null) ReadPillSlot(_pill, effects);
+        if (_pillReader is not null) ReadPillSlot(_pillReader, effects);
         SendRequest(effects);
     }
 
@@ -386,8 +386,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     {
         Invariant.That(_watchdogConfiguration is not null);
         if (_quorumDecision is not { Quorate: true, View: var view }) return;
-        var missing = view.Nodes - _grantors - _self;
-        if (view.Level >= FeatureLevel.WatchdogLeases) effects.Send(missing, new LeaseAsked(view.Id, _requestNumber));
+        var notYetGranted = view.Nodes - _grantors - _self;
+        if (view.Level >= FeatureLevel.WatchdogLeases) effects.Send(notYetGranted, new LeaseAsked(view.Id, _requestNumber));
         OnGranted(_self, effects);
 
         // Repeat the request. If every grant is needed, packet loss would otherwise reset both ends of the lossy link
@@ -411,7 +411,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     /// </summary>
     private bool IsWriteQuorum(NodeSet grantors, View view)
     {
-        if (_quorum is not null) return _quorum.IsWriteQuorum(grantors);
+        if (_viewQuorum is not null) return _viewQuorum.IsWriteQuorum(grantors);
         if (view.Votes != _votes.Hash) _votes = GetVotesWithHash(_configuration);
 
         // A view carries only the hash of its votes, or zero if it has none.
@@ -445,7 +445,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     {
         if (!_holdsLease || _watchdogConfiguration is not { IsPoisonPill: false }
             || _configuration.Quorum.Witness is null) return;
-        if (_quorumDecision is not { Quorate: true, View: var view } || _quorum is null) return;
+        if (_quorumDecision is not { Quorate: true, View: var view } || _viewQuorum is null) return;
         if (!view.Remotes.Contains(_self)) _spareLease.Request(view, WatchdogTimes.Of(_watchdogConfiguration), effects);
     }
 

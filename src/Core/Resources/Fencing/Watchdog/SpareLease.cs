@@ -48,7 +48,7 @@ internal sealed class SpareLease(NodeId self)
         _isGranted = quorum.IsWriteQuorum(_grantors);
     }
 
-    public bool IsHeldAt(SpareLeaseDue due) => _isGranted && due.Number == _requestNumber;
+    public bool IsGrantedForTimer(SpareLeaseDue due) => _isGranted && due.Number == _requestNumber;
 }
 
 /// <summary>

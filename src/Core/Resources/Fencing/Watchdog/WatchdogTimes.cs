@@ -58,8 +58,8 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
         // S is a quarter of the wait, rounded down, so a period is less than (S + 1 second) / 4. The leases thus last
         // for at least 13/8 S - 3/8 seconds, which must cover the witness's timeout plus a token.
         // Multiplied by 8: 13 S >= 8 (timeout + token) + 3 seconds. Solve for S, rounding up. The wait is 4 S.
-        var eighths = 8 * (witness.Timeout + timing.Token).Ticks + 3 * Second;
-        var driverSeconds = (eighths + 13 * Second - 1) / (13 * Second);
+        var rightHandSide = 8 * (witness.Timeout + timing.Token).Ticks + 3 * Second;
+        var driverSeconds = (rightHandSide + 13 * Second - 1) / (13 * Second);
         return TimeSpan.FromSeconds(4 * driverSeconds);
     }
 

@@ -43,38 +43,38 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         for (var i = 0; i < situation.Configuration.Resources.Count; i++)
             foreach (var node in situation.Table.ChangingOn(i) & situation.Members)
                 if (situation.UnderWay(i, node) is { } action)
-                    limits.Add(new PlannedAction(i, node, action), update: null);
+                    limits.Add(new PlannedAction(i, node, action), notification: null);
         return limits;
     }
 
     /// <summary>Sorts stops and demotions first if the limits may not admit all due actions.</summary>
-    public List<PlannedAction> PrioritizeStops(List<PlannedAction> due)
+    public List<PlannedAction> PrioritizeStops(List<PlannedAction> dueActions)
     {
         var properties = configuration.Properties;
         // A batch-limit of zero means no limit.
         var lowestLimit =
             Math.Min(properties.NodeActionLimit, properties.BatchLimit > 0 ? properties.BatchLimit : int.MaxValue);
-        var mayReachLimit = _inProgress.Count + due.Count > lowestLimit;
+        var mayReachLimit = _inProgress.Count + dueActions.Count > lowestLimit;
         var hasStops = false;
-        foreach (var action in due)
+        foreach (var action in dueActions)
         {
             // A resource with an "at-once" limit may be held back however few actions there are.
             mayReachLimit |= configuration.Resources[action.Resource].Process.AtOnce > 0;
             hasStops |= IsStop(action.Action);
         }
 
-        return mayReachLimit && hasStops ? [.. due.OrderBy(static each => !IsStop(each.Action))] : due;
+        return mayReachLimit && hasStops ? [.. dueActions.OrderBy(static each => !IsStop(each.Action))] : dueActions;
     }
 
     /// <summary>
-    /// Returns the limit that holds the action back. If the action is a clone notification, <paramref name="update"/>
+    /// Returns the limit that holds the action back. If the action is a clone notification, <paramref name="notification"/>
     /// is its content; otherwise it may be null.
     /// </summary>
     /// <returns>The name of the setting; null if the action may begin.</returns>
-    public string? FindReachedLimit(in PlannedAction action, PeerNews? update)
+    public string? FindReachedLimit(in PlannedAction action, PeerNews? notification)
     {
         var properties = configuration.Properties;
-        var urgency = GetUrgency(action, update);
+        var urgency = GetUrgency(action, notification);
         if (GetCount(action.Node.Index, urgency) >= properties.NodeActionLimit) return "node-action-limit";
         if (properties.BatchLimit > 0 && GetCount(ClusterRow, urgency) >= properties.BatchLimit) return "batch-limit";
         if (IsAgentClassAtLimit(action.Resource, action.Node)) return "at-once";
@@ -85,9 +85,9 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
         return migrations >= properties.MigrationLimit ? "migration-limit" : null;
     }
 
-    public void Add(in PlannedAction action, PeerNews? update)
+    public void Add(in PlannedAction action, PeerNews? notification)
     {
-        var urgency = GetUrgency(action, update);
+        var urgency = GetUrgency(action, notification);
         _inProgress.Add((action, urgency));
         AdjustCounts(action.Node, urgency, change: 1);
     }
@@ -104,10 +104,10 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     private static bool IsStop(AgentAction action) => action is AgentAction.Stop or AgentAction.Demote;
 
     /// <summary>Returns the action's urgency. A notification is as urgent as the action that it announces.</summary>
-    private Urgency GetUrgency(in PlannedAction action, PeerNews? update)
+    private Urgency GetUrgency(in PlannedAction action, PeerNews? notification)
     {
         var effectiveAction =
-            action.Action == AgentAction.Notify && update is { } peerUpdate ? peerUpdate.Action : action.Action;
+            action.Action == AgentAction.Notify && notification is { } content ? content.Action : action.Action;
         if (IsStop(effectiveAction)) return Urgency.Stop;
         var members = Model.GroupOf(action.Resource).Members;
         for (var i = 0; i < members.Count; i++)
@@ -121,10 +121,10 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     /// <summary>Counts an action in the column of its urgency, and in those of all lower urgencies.</summary>
     private void AdjustCounts(NodeId node, Urgency urgency, int change)
     {
-        for (var level = (int)urgency; level < UrgencyCount; level++)
+        for (var column = (int)urgency; column < UrgencyCount; column++)
         {
-            _counts[node.Index * UrgencyCount + level] += change;
-            _counts[ClusterRow * UrgencyCount + level] += change;
+            _counts[node.Index * UrgencyCount + column] += change;
+            _counts[ClusterRow * UrgencyCount + column] += change;
         }
 
         Invariant.That(GetCount(node.Index, urgency) >= 0);

@@ -113,7 +113,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
         var round = _rounds[resource] ?? PlanRound(resource, action.Action, subjects, plan);
         _rounds[resource] = round;
         // The round may be an older one, for another action or other nodes. This action then waits for its end.
-        if (!NotifyRemaining(resource, round, effects) || round.HasEnded) return false;
+        if (!TryCompleteNotifications(resource, round, effects) || round.HasEnded) return false;
         var isPartOfRound = round.Action == action.Action && round.Subjects.Contains(action.Node);
         if (isPartOfRound) round.HasBegun = true;
         return isPartOfRound;
@@ -132,28 +132,28 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     public void Advance(Plan plan, Effects effects)
     {
         var planned = plan.Actions;
-        foreach (var i in _notifyingResources)
+        foreach (var resource in _notifyingResources)
         {
-            if (_rounds[i] is null)
+            if (_rounds[resource] is null)
             {
-                NotifyOfLostInstances(i, plan.NotKnownOff, effects);
-                _rounds[i] ??= CreateRoundForRunningAction(i);
+                NotifyOfLostInstances(resource, plan.NotKnownOff, effects);
+                _rounds[resource] ??= CreateRoundForRunningAction(resource);
             }
 
-            if (_rounds[i] is not { } round || !NotifyRemaining(i, round, effects)) continue;
+            if (_rounds[resource] is not { } round || !TryCompleteNotifications(resource, round, effects)) continue;
             // A round is abandoned if its action has left the plan before it began. But the plan also omits an action
             // that merely waits, for example for the notifications of a related clone. That round is kept, or the two
             // clones would cancel each other's rounds forever (scenario two-related-clones-are-notified-at-once).
-            var isAbandoned = !round.HasBegun && !IsPlanned(i, round, planned) && !IsActionDelayed(i, plan);
+            var isAbandoned = !round.HasBegun && !IsPlanned(resource, round, planned) && !IsActionDelayed(resource, plan);
             if (round.HasEnded || isAbandoned)
             {
-                _rounds[i] = null;
+                _rounds[resource] = null;
             }
-            else if (round.HasBegun && !IsPlanned(i, round, planned) && IsIdle(i))
+            else if (round.HasBegun && !IsPlanned(resource, round, planned) && IsIdle(resource))
             {
                 round.HasEnded = true;
-                round.NodesToNotify = GetActiveNodes(i);
-                if (NotifyRemaining(i, round, effects)) _rounds[i] = null;
+                round.NodesToNotify = GetActiveNodes(resource);
+                if (TryCompleteNotifications(resource, round, effects)) _rounds[resource] = null;
             }
         }
 
@@ -196,7 +196,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
             _transitions.TryGetValue(resource, out var last) && last.Remainder == remainingWork
                 ? last.Whole
                 : remainingWork;
-        _transitions[resource] = (transition, remainingWork.AfterCompleting(action, subjects));
+        _transitions[resource] = (transition, remainingWork.WithActionCompleted(action, subjects));
         // Agents assume that the phases run in a fixed order, so they treat every earlier phase as done. If this round
         // overtakes steps of an earlier phase, those steps are removed from the transition that the agents see. The
         // stored transition is dropped too, so that the overtaken steps later form a new one.
@@ -241,7 +241,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
             HasEnded = true,
             NodesToNotify = GetActiveNodes(resource),
         };
-        if (!NotifyRemaining(resource, round, effects)) _rounds[resource] = round;
+        if (!TryCompleteNotifications(resource, round, effects)) _rounds[resource] = round;
         Invariant.That(_rounds[resource] is not null || GetActiveNodes(resource).IsEmpty);
     }
 
@@ -280,7 +280,7 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
     /// <summary>
     /// Sends the round's remaining notifications, as far as the action limits allow. Returns true once all are done.
     /// </summary>
-    private bool NotifyRemaining(int resource, Round round, Effects effects)
+    private bool TryCompleteNotifications(int resource, Round round, Effects effects)
     {
         Invariant.That(!round.HasEnded || round.HasBegun);
         round.NodesToNotify &= GetRecipients(resource, round);

@@ -38,15 +38,15 @@ internal sealed class LostNodeTracker(ManagerView view)
         Invariant.That(_previousView is null || newView.Id.CompareTo(_previousView.Id) > 0);
         Invariant.That(_previousView is null || _previousView.Nodes.Contains(reports.Reported));
         // The members of the previous view whose reports arrived in full.
-        var reported = _previousView is null ? NodeSet.Empty : _previousView.Nodes & reports.Reported;
+        var fullyReportedMembers = _previousView is null ? NodeSet.Empty : _previousView.Nodes & reports.Reported;
         // An orphan, which is a deleted resource that still runs, may be any resource under a previous id. So a member
         // with an orphan never counts as idle.
-        var withOrphans = reported.Where(reports.Orphans.HasAnyOn);
+        var membersWithOrphans = fullyReportedMembers.Where(reports.Orphans.HasAnyOn);
         // The members that have not restarted since the previous view. Only these stay known as idle.
-        var unchangedIncarnations = NodeSet.Empty;
+        var membersNotRestarted = NodeSet.Empty;
         foreach (var node in newView.Nodes)
             if (_previousView?.IncarnationOf(node) == newView.IncarnationOf(node))
-                unchangedIncarnations += node;
+                membersNotRestarted += node;
         for (var i = 0; i < _possibleHosts.Length; i++)
         {
             var areHostsKnown = followsOwnView && !MayStartElsewhere(view.Configuration.Resources[i], newView)
@@ -62,17 +62,17 @@ internal sealed class LostNodeTracker(ManagerView view)
             // A member is idle if it has reported the resource as stopped. It is also idle if it was idle before and
             // has not reported since, because no action is sent to a member before its report
             // (scenario lost-large-packets-are-found-before-a-failover).
-            var reportedAsStopped = reports.Table.In(i, ResourceState.Stopped) & reported;
-            var idle = reportedAsStopped | (_idleMembers[i] - reported);
+            var reportedAsStopped = reports.Table.In(i, ResourceState.Stopped) & fullyReportedMembers;
+            var idle = reportedAsStopped | (_idleMembers[i] - fullyReportedMembers);
             // Exclude the members with a sign of activity. A report comes in parts, so even a member that has not
             // reported in full may have shown that a probe found the resource.
             foreach (var node in idle)
-                if (actions.HasPendingAction(i, node) || withOrphans.Contains(node)
+                if (actions.HasPendingAction(i, node) || membersWithOrphans.Contains(node)
                     || reports.Table[node, i].State is not (ResourceState.Stopped or ResourceState.Unknown))
                     idle -= node;
             // An idle member that is now lost cannot be running the resource.
             _possibleHosts[i] -= idle - newView.Nodes;
-            _idleMembers[i] = idle & unchangedIncarnations;
+            _idleMembers[i] = idle & membersNotRestarted;
             Invariant.That(_possibleHosts[i].Contains(newView.Nodes)); // Any member may start the resource from now on.
         }
 

@@ -65,21 +65,21 @@ internal sealed class PendingActionTracker
     /// <summary>
     /// Sends the action. Returns false if a limit is reached, in which case the action is planned again later.
     /// </summary>
-    public bool TrySendAction(in PlannedAction action, Effects effects, PeerNews? update = null)
+    public bool TrySendAction(in PlannedAction action, Effects effects, PeerNews? peerUpdate = null)
     {
         var slot = GetSlot(action.Resource, action.Node);
         Invariant.That(_pending[slot] is null);
         Invariant.That(action.Action != AgentAction.MigrateTo || action.Peer is not null);
         Invariant.That(_view.IsCoordinator && _view.Members.Contains(action.Node));
-        if (Limits.FindReachedLimit(action, update) is not null) return false;
+        if (Limits.FindReachedLimit(action, peerUpdate) is not null) return false;
         LastActionId++;
         _pending[slot] = new PendingAction(LastActionId, action.Node, action.Action, Progress.Ordered)
         {
-            News = update,
+            News = peerUpdate,
             Peer = action.Peer,
         };
         Count++;
-        Limits.Add(action, update);
+        Limits.Add(action, peerUpdate);
         Send(slot, effects);
         return true;
     }
@@ -151,9 +151,9 @@ internal sealed class PendingActionTracker
         var pending = _pending[slot];
         Invariant.That(pending is { Progress: Progress.Ordered } && _view.Current is not null);
         _pending[slot] = pending with { Copies = pending.Copies + 1 };
-        var id = _view.Configuration.Resources[slot / _nodeCount].Id;
+        var resourceId = _view.Configuration.Resources[slot / _nodeCount].Id;
         var request = new RunAction(
-            _view.Current.Id, pending.ActionId, id, pending.Action, pending.News, pending.Peer, _view.SettingsHash);
+            _view.Current.Id, pending.ActionId, resourceId, pending.Action, pending.News, pending.Peer, _view.SettingsHash);
         effects.Send(pending.Node, request, _view.Configuration.Timing.Token);
     }
 

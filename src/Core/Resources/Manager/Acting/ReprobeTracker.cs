@@ -21,52 +21,52 @@ internal sealed class ReprobeTracker(ManagerView view)
 
     // The operator state that ApplyOperatorState has last handled. Null if another state or configuration has been
     // seen since, which makes the next call begin a new round.
-    private OperatorState? _requestedFor;
+    private OperatorState? _stateOfCurrentRound;
 
     // The members that have yet to answer the current round, and the number of that round.
     private NodeSet _awaitedMembers;
     private long _round;
 
     /// <summary>The nodes that may have been under maintenance since the members last probed.</summary>
-    public NodeSet Maintenance { get; private set; }
+    public NodeSet RecordedMaintenanceNodes { get; private set; }
 
     public bool IsInProgress => !_awaitedMembers.IsEmpty;
 
     /// <summary>
     /// Whether an operator may have started the group by hand, so that a report of it as stopped may be wrong.
     /// </summary>
-    public bool MayBeStartedByHand(ResourceGroup group) => !Maintenance.IsEmpty || _unmanagedGroups.Contains(group.Id);
+    public bool MayBeStartedByHand(ResourceGroup group) => !RecordedMaintenanceNodes.IsEmpty || _unmanagedGroups.Contains(group.Id);
 
     /// <summary>Clears the state. In a new view, the members' reports show what each leaves unmanaged.</summary>
     public void Clear()
     {
         _unmanagedGroups.Clear();
-        Maintenance = NodeSet.Empty;
+        RecordedMaintenanceNodes = NodeSet.Empty;
         _awaitedMembers = NodeSet.Empty;
-        _requestedFor = null;
+        _stateOfCurrentRound = null;
     }
 
-    public void OnReconfigured() => _requestedFor = null;
+    public void OnReconfigured() => _stateOfCurrentRound = null;
 
     /// <summary>Adds what a state leaves unmanaged or under maintenance to the sets that will need a probe.</summary>
     public void RecordUnmanaged(OperatorState state)
     {
-        if (view.Current is not { Level: >= FeatureLevel.Reprobes } || state == _requestedFor) return;
+        if (view.Current is not { Level: >= FeatureLevel.Reprobes } || state == _stateOfCurrentRound) return;
         _unmanagedGroups.UnionWith(
             view.Configuration.Groups.Where(each => !state.IsManaged(each)).Select(each => each.Id));
-        Maintenance |= state.Maintenance;
-        _requestedFor = null;
+        RecordedMaintenanceNodes |= state.Maintenance;
+        _stateOfCurrentRound = null;
     }
 
     /// <summary>Asks the members to probe if the operator state ends a maintenance, or manages a group again.</summary>
     public void ApplyOperatorState(OperatorState state, Effects effects)
     {
-        if (ReferenceEquals(state, _requestedFor)) return;
+        if (ReferenceEquals(state, _stateOfCurrentRound)) return;
         RecordUnmanaged(state);
-        var hasMaintenanceEnded = !state.Maintenance.Contains(Maintenance); // Some recorded node is no longer in it.
+        var hasMaintenanceEnded = !state.Maintenance.Contains(RecordedMaintenanceNodes); // Some recorded node is no longer in it.
         var isManagedAgain = hasMaintenanceEnded
             || view.Configuration.Groups.Any(each => _unmanagedGroups.Contains(each.Id) && state.IsManaged(each));
-        _requestedFor = state;
+        _stateOfCurrentRound = state;
         _awaitedMembers = isManagedAgain ? view.Members : NodeSet.Empty;
         _round++;
         SendRequests(effects);
@@ -75,7 +75,7 @@ internal sealed class ReprobeTracker(ManagerView view)
     /// <summary>Sends the probe request to the members that have not answered yet.</summary>
     public void SendRequests(Effects effects)
     {
-        if (!IsInProgress || _requestedFor is not { } state) return;
+        if (!IsInProgress || _stateOfCurrentRound is not { } state) return;
         effects.Send(
             _awaitedMembers,
             new ProbesWanted(
@@ -88,11 +88,11 @@ internal sealed class ReprobeTracker(ManagerView view)
     /// <summary>Handles a member's acknowledgement. Returns true if it was the last one.</summary>
     public bool OnProbesBegun(NodeId from, ProbesBegun begun)
     {
-        if (!view.IsReportFor(from, begun.View) || begun.Round != _round || !IsInProgress) return false;
+        if (!view.IsReportToThisHead(from, begun.View) || begun.Round != _round || !IsInProgress) return false;
         _awaitedMembers -= from;
         if (IsInProgress) return false;
         // If the state has changed during the round, keep the collected sets for the next round.
-        if (_requestedFor is not { } state) return true;
+        if (_stateOfCurrentRound is not { } state) return true;
         Clear();
         RecordUnmanaged(state);
         return true;
@@ -109,7 +109,7 @@ internal sealed class ReprobeTracker(ManagerView view)
         if (!IsInProgress) return isManaged;
         // True if every recorded node is still under maintenance. If the state is unknown, that is certain only when
         // no node was recorded.
-        var hasNoMaintenanceEnded = _requestedFor?.Maintenance.Contains(Maintenance) ?? Maintenance.IsEmpty;
+        var hasNoMaintenanceEnded = _stateOfCurrentRound?.Maintenance.Contains(RecordedMaintenanceNodes) ?? RecordedMaintenanceNodes.IsEmpty;
         return [.. view.Configuration.Groups
             .Select(group => hasNoMaintenanceEnded && isManaged[group.Index] && !_unmanagedGroups.Contains(group.Id))];
     }

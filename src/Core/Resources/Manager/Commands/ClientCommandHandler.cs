@@ -74,11 +74,11 @@ internal sealed class ClientCommandHandler(ManagerView view, Action<OperatorComm
     /// <summary>Submits a command without an action, which only waits until the cluster has settled.</summary>
     public void OnAwaitSettled(AwaitSettled request, Effects effects)
     {
-        var wait = new OperatorCommand(Action: default, view.Self, Resource: 0)
+        var waitCommand = new OperatorCommand(Action: default, view.Self, Resource: 0)
         {
             IsWaitOnly = true, Patience = request.Timeout, Call = request.Call,
         };
-        if (IsValidTimeout(request.Timeout)) submit(wait, effects);
+        if (IsValidTimeout(request.Timeout)) submit(waitCommand, effects);
         else effects.Answer(request.Call, new OrderAnswered(OperatorOutcome.Refused, InvalidTimeoutMessage));
     }
 

@@ -26,7 +26,7 @@ internal sealed class DecisionLog(ManagerView view)
 
     // The last notification from the replicated log. Its WholeIn is the id of the view in which the log has caught up
     // (default if none), and its IsAgreed says that its entries are committed.
-    private DecisionsLogged _logged = new(Entries: [], WholeIn: default, IsAgreed: true);
+    private DecisionsLogged _lastLogReport = new(Entries: [], WholeIn: default, IsAgreed: true);
     private bool _hasRequestedCatchUp;
 
     // The group and head entries as they will be once this view's writes are applied; null before the first write.
@@ -39,7 +39,7 @@ internal sealed class DecisionLog(ManagerView view)
     public IReadOnlyList<Regrouping> Regroupings { get; private set; } = [];
 
     /// <summary>Whether this node's log is known to contain everything that was committed before its view.</summary>
-    public bool IsCaughtUp => _hasRequestedCatchUp && _logged.WholeIn == view.Id;
+    public bool IsCaughtUp => _hasRequestedCatchUp && _lastLogReport.WholeIn == view.Id;
 
     /// <summary>Whether the log has yet to respond to the last write or query.</summary>
     public bool IsResponsePending { get; private set; }
@@ -52,13 +52,13 @@ internal sealed class DecisionLog(ManagerView view)
     }
 
     /// <summary>Whether the log holds this version of the state, and no later leader can undo it.</summary>
-    public bool IsCommitted(OperatorState state) => IsCaughtUp && _logged.IsAgreed && State?.Version == state.Version;
+    public bool IsCommitted(OperatorState state) => IsCaughtUp && _lastLogReport.IsAgreed && State?.Version == state.Version;
 
     public void OnLogged(DecisionsLogged logged)
     {
         // The log reports that it has caught up in the current view only after RequestCatchUp.
         Invariant.That(logged.WholeIn == default || logged.WholeIn != view.Id || _hasRequestedCatchUp);
-        _logged = logged;
+        _lastLogReport = logged;
         IsResponsePending = false;
         State = ReadState(logged);
         Regroupings = [.. logged.Entries.Where(IsRegrouping).Select(each => DecodePayload(each).Unpack<Regrouping>())];
@@ -108,7 +108,7 @@ internal sealed class DecisionLog(ManagerView view)
     {
         Invariant.That(view.IsCoordinator && IsCaughtUp && state.Epoch >= view.Id.Packed);
         var previousEntries = new SortedDictionary<string, string?>(StringComparer.Ordinal);
-        foreach (var entry in _expectedEntries ?? _logged.Entries.Where(each => !IsRegrouping(each)))
+        foreach (var entry in _expectedEntries ?? _lastLogReport.Entries.Where(each => !IsRegrouping(each)))
             previousEntries.Add(entry.Key, entry.Value);
         _expectedEntries = [.. BuildEntries(state)];
         // Each current entry is removed from the previous ones, which leaves only the entries to delete.
@@ -120,19 +120,19 @@ internal sealed class DecisionLog(ManagerView view)
                 writes.Add(new StateAction(StateActionKind.Set, entry.Key, entry.Value ?? ""));
         }
 
-        StateAction[] changed = [.. writes];
+        StateAction[] changedEntries = [.. writes];
         // Every change gives the state a new version, so the last write is that of the head.
-        Invariant.That(changed is [.., { Key: HeadKey }] || changed.Length + previousEntries.Count == 0);
-        IsResponsePending |= changed.Length > 0;
-        var removed = previousEntries.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
+        Invariant.That(changedEntries is [.., { Key: HeadKey }] || changedEntries.Length + previousEntries.Count == 0);
+        IsResponsePending |= changedEntries.Length > 0;
+        var removals = previousEntries.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
         // Remove the regroupings that the state has applied, which are those up to the revision state.Followed. They
         // sort first among the entries, so Zip pairs each entry (First) with its decoded regrouping (Second).
-        var appliedRegroupings = _logged.Entries.Zip(Regroupings)
-            .Where(each => changed.Length > 0 && each.Second.Revision <= state.Followed)
+        var appliedRegroupings = _lastLogReport.Entries.Zip(Regroupings)
+            .Where(each => changedEntries.Length > 0 && each.Second.Revision <= state.Followed)
             .Select(each => new StateAction(StateActionKind.Remove, each.First.Key));
         // The order is: group writes, group removals, the head, the regroupings. A crash may cut the log after any
         // command, so a renamed group's new entry must be written before its old one is removed.
-        var allActions = changed.SkipLast(1).Concat(removed).Concat(changed.TakeLast(1)).Concat(appliedRegroupings);
+        var allActions = changedEntries.SkipLast(1).Concat(removals).Concat(changedEntries.TakeLast(1)).Concat(appliedRegroupings);
         foreach (var actions in allActions.Chunk(MaxEntriesPerCommand))
             effects.Raise(new ComponentCommand(StateCommand.Of(actions)) { OnlyIn = view.Id });
     }

@@ -18,12 +18,12 @@ namespace Ocf.Resources;
 /// </para>
 /// </remarks>
 /// <param name="replicateState">Persists and replicates the newest operator state.</param>
-/// <param name="admitMove">
+/// <param name="checkMove">
 /// Returns null if a move is to be tried, "" if it is already in effect, and otherwise why it fails.
 /// </param>
 internal sealed class OperatorCommandExecutor(
     ManagerView view, MemberReports reports, OperatorDecisions decisions, Action<Effects> replicateState,
-    Func<OperatorRequest, Effects, string?> admitMove)
+    Func<OperatorRequest, Effects, string?> checkMove)
 {
     /// <summary>The most commands that can be waiting on all nodes together.</summary>
     private const int MaxUnconfirmed = OperatorCommand.MaxWaiting * NodeSet.Capacity;
@@ -76,7 +76,7 @@ internal sealed class OperatorCommandExecutor(
         Invariant.That(request.Action != OperatorAction.Leave);
         changesState = false;
         // Ignore a late request from another view. It has been resent in this one, and might undo later commands.
-        if (view.Current is null || !view.IsCoordinator || !view.IsReportFor(from, request.View)) return false;
+        if (view.Current is null || !view.IsCoordinator || !view.IsReportToThisHead(from, request.View)) return false;
         // Before every member has reported, a newer state than ours may be known to one of them.
         if (!reports.AreComplete || _unconfirmed.Count == MaxUnconfirmed) return false;
         // The sender's preceding command (After) has not been accepted yet. Both will be resent, in order.
@@ -104,8 +104,8 @@ internal sealed class OperatorCommandExecutor(
         if (isNew) _acceptedUpTo[from.Index] = request.Id;
         // A move that is refused, or is already in effect, is not executed. Its outcome is sent reliably, so the
         // outcome arrives before the confirmation that a resent copy of the request would get.
-        if (shouldExecute && request.IsMove && admitMove(request, effects) is { } refusal)
-            effects.Send(from, new MoveOutcome(view.Id, request.Id, refusal));
+        if (shouldExecute && request.IsMove && checkMove(request, effects) is { } moveOutcome)
+            effects.Send(from, new MoveOutcome(view.Id, request.Id, moveOutcome));
         else changesState = Execute(from, request, shouldExecute, original, effects);
         return true;
     }
@@ -116,13 +116,13 @@ internal sealed class OperatorCommandExecutor(
     private bool Execute(
         NodeId from, OperatorRequest request, bool shouldExecute, UnconfirmedCommand? original, Effects effects)
     {
-        var isStoredInState = OperatorActionKind.Of(request.Action).Change is not null;
+        var isDecision = OperatorActionKind.Of(request.Action).Change is not null;
         var previousState = decisions.State;
-        var changesState = shouldExecute && isStoredInState;
+        var changesState = shouldExecute && isDecision;
         var resources = OperatorActionKind.Of(request.Action).GetTargetResources(request.Subject, view.Configuration);
         if (shouldExecute)
         {
-            if (isStoredInState) decisions.ApplyCommand(request, effects);
+            if (isDecision) decisions.ApplyCommand(request, effects);
             foreach (var each in resources)
             {
                 // At earlier protocol levels, requests are not numbered.
@@ -139,7 +139,7 @@ internal sealed class OperatorCommandExecutor(
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return changesState;
         // A new member request waits for the members that must apply it. A duplicate waits for the same members as the
         // original command.
-        var isNewMemberRequest = shouldExecute && !isStoredInState;
+        var isNewMemberRequest = shouldExecute && !isDecision;
         var awaitedMembers = isNewMemberRequest ? FindMembersToAwait() : original?.AwaitedMembers ?? NodeSet.Empty;
         // Members apply requests in order, so it is enough to wait for the last one.
         var subject = resources is [.., var last] ? last.Id : request.Subject;
@@ -148,7 +148,7 @@ internal sealed class OperatorCommandExecutor(
             AwaitedMembers = awaitedMembers,
             RequestNumber = shouldExecute ? _lastRequestNumber : original?.RequestNumber ?? 0,
             IdempotencyKey = request.Once,
-            IsInState = isStoredInState || request.Once != "",
+            NeedsDurableState = isDecision || request.Once != "",
             WasAlreadyInEffect = changesState && decisions.State.HasSameDecisionsAs(previousState, request.Subject),
         });
         Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _acceptedUpTo[from.Index]);
@@ -213,7 +213,7 @@ internal sealed class OperatorCommandExecutor(
         foreach (var each in _unconfirmed)
         {
             if (!each.AwaitedMembers.IsEmpty || each.IdempotencyKey == "") continue;
-            Invariant.That(each.IsInState); // Else the command would be confirmed before its key is agreed on.
+            Invariant.That(each.NeedsDurableState); // Else the command would be confirmed before its key is agreed on.
             if (decisions.TryStoreKey(each.IdempotencyKey, effects)) replicateState(effects);
             each.IdempotencyKey = "";
         }
@@ -245,12 +245,12 @@ internal sealed class OperatorCommandExecutor(
         public string IdempotencyKey { get; set; } = "";
 
         /// <summary>The command or its key is part of the operator state.</summary>
-        public bool IsInState { get; init; }
+        public bool NeedsDurableState { get; init; }
 
         /// <summary>Whether the command has changed nothing, because it was already in effect.</summary>
         public bool WasAlreadyInEffect { get; init; }
 
         public bool MayConfirm(bool isStateDurable) =>
-            AwaitedMembers.IsEmpty && IdempotencyKey == "" && (isStateDurable || !IsInState);
+            AwaitedMembers.IsEmpty && IdempotencyKey == "" && (isStateDurable || !NeedsDurableState);
     }
 }

@@ -39,7 +39,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
     /// Whether a client is stopping the cluster, and the outcome for some other node is still unknown.
     /// </summary>
     public bool IsAwaitingOtherNodes => _waiting.Exists(each => each.Command is { StopsCluster: true, Node: var node }
-        && node != view.Self && (view.Members.Contains(node) || !view.Standings.IsReported));
+        && node != view.Self && (view.Members.Contains(node) || !view.AbsentNodes.IsReported));
 
     public ClientCommandHandler ClientCommands => field ??= new ClientCommandHandler(view, OnCommand);
 
@@ -177,11 +177,11 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         // If the move was first sent in an earlier view, that view's coordinator may have accepted it, and it may still
         // be committed. A refusal by this coordinator therefore leaves the outcome unknown.
         var isInDoubt = !move.IsConfirmed && move.FirstSentIn != outcome.View;
-        var failure = isInDoubt ? OperatorOutcome.Unknown : OperatorOutcome.Refused;
+        var failureOutcome = isInDoubt ? OperatorOutcome.Unknown : OperatorOutcome.Refused;
         // An outcome without a confirmation means that the coordinator did not execute the move. If that outcome is a
         // success, the move was already in effect.
         move.WasAlreadyInEffect |= !move.IsConfirmed && !isInDoubt;
-        Complete(move, outcome.Failure == "" ? OperatorOutcome.Done : failure, outcome.Failure, effects);
+        Complete(move, outcome.Failure == "" ? OperatorOutcome.Done : failureOutcome, outcome.Failure, effects);
     }
 
     /// <summary>
@@ -320,7 +320,7 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         if (node != view.Self && !isInView)
         {
             // The leave is complete once the node is known to be off or to have detached.
-            var isGone = (view.Standings.Current.Off | _detached).Contains(node);
+            var isGone = (view.AbsentNodes.Current.Off | _detached).Contains(node);
             if (!isGone) return;
             waiting.WasAlreadyInEffect = !waiting.IsSent;
             Complete(waiting, OperatorOutcome.Done, reason: "", effects);
@@ -349,17 +349,17 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         // The id of the preceding unconfirmed command, which the coordinator must accept first.
         var precedingId =
             _waiting.FindLast(each => each.Id < waiting.Id && !each.IsConfirmed && !each.IsLeave)?.Id ?? 0;
-        var seconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
+        var timeoutSeconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
         var mayBeVetoed = waiting.IsLeave && !command.IsForced;
-        var leaveSeconds = waiting.IsLeave ? seconds : 0;
+        var leaveSeconds = waiting.IsLeave ? timeoutSeconds : 0;
         // When resending in a later view, name the key that was the newest at the first send. The cluster evicts keys
         // oldest first, so a coordinator that still has that key cannot have evicted this command's own key.
-        var keyBefore = waiting.FirstSentIn == view.Id ? null : waiting.NewestKeyAtFirstSend;
+        var newestEarlierKey = waiting.FirstSentIn == view.Id ? null : waiting.NewestKeyAtFirstSend;
         var lifetime = view.Current?.Level >= FeatureLevel.Countdowns ? command.Lifetime : 0;
         effects.Send(to, new OperatorRequest(
             view.Id, waiting.Id, command.Action, command.Node, subject, precedingId, command.Once, command.Until,
             mayBeVetoed,
-            leaveSeconds, command.IsRetry, keyBefore, lifetime, waiting.IsCheckedMove, command.StopsCluster));
+            leaveSeconds, command.IsRetry, newestEarlierKey, lifetime, waiting.IsCheckedMove, command.StopsCluster));
     }
 
     /// <summary>

@@ -36,7 +36,7 @@ internal sealed class OperatorDecisions
     private bool _isAheadOfLog;
 
     // This node has changed the state in this view, so the log cannot hold anything newer.
-    private bool _hasDecided;
+    private bool _hasDecidedInThisView;
 
     // What the executor was last sent about unmanaged groups and maintenance.
     private CareChanged _managementState;
@@ -125,7 +125,7 @@ internal sealed class OperatorDecisions
         _log.OnViewBegun();
         _acknowledgements.OnViewBegun();
         _isAheadOfLog = false;
-        _hasDecided = false;
+        _hasDecidedInThisView = false;
         SetState(StoredState, effects);
     }
 
@@ -144,7 +144,7 @@ internal sealed class OperatorDecisions
     public void OnLogged(DecisionsLogged logged, Effects effects)
     {
         _log.OnLogged(logged);
-        Invariant.That(!_hasDecided || !StoredState.IsNewerThan(State)); // Else the next write would undo a decision.
+        Invariant.That(!_hasDecidedInThisView || !StoredState.IsNewerThan(State)); // Else the next write would undo a decision.
         Invariant.That(!IsRemote || logged.IsAgreed); // No leader could undo a remote node's record.
         if (IsRemote && StoredState != _recordedState) WriteRecord(StoredState, effects);
         // A member acknowledges a stored state to the head only if that state makes something unmanaged.
@@ -152,7 +152,7 @@ internal sealed class OperatorDecisions
             effects.Send(view.Coordinator, new OperatorStateKept(view.Id, StoredState.Epoch, StoredState.Change));
         // Keep the current state if this node has decided it. A received state is kept only while it is newer than the
         // stored one, and the log may still lack it.
-        _isAheadOfLog = _hasDecided || (_isAheadOfLog && !IsLogAuthoritative && State.IsNewerThan(StoredState));
+        _isAheadOfLog = _hasDecidedInThisView || (_isAheadOfLog && !IsLogAuthoritative && State.IsNewerThan(StoredState));
         SetState(_isAheadOfLog ? State : StoredState, effects);
     }
 
@@ -170,7 +170,7 @@ internal sealed class OperatorDecisions
     /// </summary>
     public void ReceiveFromCoordinator(OperatorState received, Effects effects)
     {
-        Invariant.That(!_view.IsHead && !_hasDecided);
+        Invariant.That(!_view.IsHead && !_hasDecidedInThisView);
         if (received.IsNewerThan(State) && received.Epoch == _view.Id.Packed) Adopt(received, effects);
     }
 
@@ -189,7 +189,7 @@ internal sealed class OperatorDecisions
     /// </summary>
     public bool OnStateAcknowledged(NodeId from, OperatorStateKept acknowledgement)
     {
-        if (!_view.IsReportFor(from, acknowledgement.View)) return false;
+        if (!_view.IsReportToThisHead(from, acknowledgement.View)) return false;
         _acknowledgements.OnAcknowledged(from, (acknowledgement.Epoch, acknowledgement.Change));
         return true;
     }
@@ -223,7 +223,7 @@ internal sealed class OperatorDecisions
     /// Returns whether the log has committed the current state, including the decisions of earlier views. Asks the log
     /// to catch up if necessary.
     /// </summary>
-    public bool TryConfirm(Effects effects)
+    public bool TryEnsureCommitted(Effects effects)
     {
         Invariant.That(!_acknowledgements.IsProtocolLevelOne);
         _log.RequestCatchUp(effects);
@@ -266,7 +266,7 @@ internal sealed class OperatorDecisions
         Invariant.That(idempotencyKey != "");
         // State.Taken lists the accepted idempotency keys.
         var isInState = State.Taken.Contains(idempotencyKey);
-        if (isInState && _hasDecided) return false;
+        if (isInState && _hasDecidedInThisView) return false;
         if (!HasAcceptedKey(idempotencyKey)) _executedKeys.Enqueue(idempotencyKey);
         if (_executedKeys.Count > OperatorCommand.MaxWaiting) _executedKeys.Dequeue();
         Decide(State.WithNextVersion(_view.Id.Packed, isInState ? "" : idempotencyKey), effects);
@@ -300,7 +300,7 @@ internal sealed class OperatorDecisions
     /// Whether a remaining time is due to be recorded, and the state is committed. Queries the log if necessary.
     /// </summary>
     private bool IsReadyToRecordRemainingTime(Effects effects) =>
-        State.Lifetimes.Any(Countdowns.IsRecordDue) && TryConfirm(effects);
+        State.Lifetimes.Any(Countdowns.IsRecordDue) && TryEnsureCommitted(effects);
 
     /// <summary>
     /// Persists and replicates the state, once all members have reported. Returns true if the call has to be repeated.
@@ -339,8 +339,8 @@ internal sealed class OperatorDecisions
         if (!_log.IsCaughtUp) return;
         // If this node has decided nothing, the state dates from protocol level 1 and the log has none. It moves into
         // the log as a decision of this view.
-        Invariant.That(_hasDecided || _log.State is null);
-        if (!_hasDecided) Decide(State.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
+        Invariant.That(_hasDecidedInThisView || _log.State is null);
+        if (!_hasDecidedInThisView) Decide(State.WithNextVersion(_view.Id.Packed, idempotencyKey: ""), effects);
         _log.Write(State, effects);
     }
 
@@ -349,7 +349,7 @@ internal sealed class OperatorDecisions
     {
         Invariant.That(_view.IsCoordinator && state.IsNewerThan(State));
         Invariant.That(state.Epoch >= _view.Id.Packed); // Else a copy from an earlier view could count as newer.
-        _hasDecided = true;
+        _hasDecidedInThisView = true;
         Adopt(state, effects);
     }
 

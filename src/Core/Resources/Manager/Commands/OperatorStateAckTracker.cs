@@ -32,7 +32,7 @@ public sealed partial record OperatorStateKept(ViewId View, ulong Epoch, ulong C
 internal sealed class OperatorStateAckTracker(ManagerView view)
 {
     // By node index, on the coordinator: the version of the state that the member is known to hold.
-    private (ulong, ulong)?[] _acknowledgedNumbers = new (ulong, ulong)?[view.Configuration.Nodes.Count];
+    private (ulong, ulong)?[] _acknowledgedVersions = new (ulong, ulong)?[view.Configuration.Nodes.Count];
 
     public bool IsProtocolLevelOne => view.Current is { Level: < FeatureLevel.ReplicatedState };
 
@@ -43,14 +43,14 @@ internal sealed class OperatorStateAckTracker(ManagerView view)
     public void OnViewBegun()
     {
         Invariant.That(view.Current is not null);
-        Array.Clear(_acknowledgedNumbers);
-        view.Members.MakeRoomIn(ref _acknowledgedNumbers);
+        Array.Clear(_acknowledgedVersions);
+        view.Members.MakeRoomIn(ref _acknowledgedVersions);
     }
 
-    public void OnAcknowledged(NodeId node, (ulong Epoch, ulong Change) number)
+    public void OnAcknowledged(NodeId node, (ulong Epoch, ulong Change) version)
     {
         Invariant.That(view.IsHead && view.Members.Contains(node));
-        _acknowledgedNumbers[node.Index] = number;
+        _acknowledgedVersions[node.Index] = version;
     }
 
     /// <summary>Returns the members of the view that must hold the state, and are not known to.</summary>
@@ -59,7 +59,7 @@ internal sealed class OperatorStateAckTracker(ManagerView view)
         var lagging = NodeSet.Empty;
         var required = IsProtocolLevelOne || HasUnmanagedParts(state) ? view.Members - view.Self : NodeSet.Empty;
         foreach (var node in required)
-            if (_acknowledgedNumbers[node.Index] != state.Version)
+            if (_acknowledgedVersions[node.Index] != state.Version)
                 lagging += node;
         return lagging;
     }

@@ -134,7 +134,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     public string ExplainNotRunning(ResourceGroup group)
     {
         var obstacle = GetObstacle(group);
-        if (obstacle.Kind == ObstacleKind.WaitsForAction && ExplainThrottling(group) is { } why) return why;
+        if (obstacle.Kind == ObstacleKind.WaitsForAction && ExplainThrottling(group) is { } explanation) return explanation;
         return obstacle.Kind == ObstacleKind.NoNodeMayRunIt
             ? Plan.Explanations.ExplainNoNode(group)
             : obstacle.Describe(view.Configuration);
@@ -147,8 +147,8 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     public string ExplainDeviation(ResourceGroup group)
     {
         if (GetObstacle(group).Kind == ObstacleKind.Disabled) return "";
-        var why = ExplainNotRunning(group);
-        if (why != "") return why;
+        var explanation = ExplainNotRunning(group);
+        if (explanation != "") return explanation;
         var situation = coordinator.BuildSituation(Reports);
         if (situation.Preferred[group.Index] is not { } preferredNode) return "";
         // The nodes on which the group runs or, for a clone with roles, is promoted.
@@ -184,7 +184,7 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
         foreach (var action in Plan.Scheduled?.GetDueActions(group) ?? [])
         {
             var isInProgress = situation.UnderWay(action.Resource, action.Node) is not null;
-            if (isInProgress || limits.FindReachedLimit(action, update: null) is not { } limit) continue;
+            if (isInProgress || limits.FindReachedLimit(action, notification: null) is not { } limit) continue;
             // Expect is the first step of a live migration, so the text calls it "migration".
             var actionName = action.Action == AgentAction.Expect ? "migration" : action.Action.Word();
             return $"the {actionName} of "

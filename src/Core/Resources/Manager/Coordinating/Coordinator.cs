@@ -144,7 +144,7 @@ internal sealed class Coordinator
     private StateFreshness ReplicatedStateFreshness => StateCatchUp.GetFreshness(_attributes.Tickets.AreKnown);
 
     /// <summary>What fencing has proved about the nodes outside the view, such as which are off.</summary>
-    private Standings Standings => _view.Standings.Current;
+    private Standings Standings => _view.AbsentNodes.Current;
 
     private ClusterConfiguration Configuration => _view.Configuration;
 
@@ -152,8 +152,8 @@ internal sealed class Coordinator
     {
         // Keep the stop order of the last settled configuration. The coordinator carries that order over several
         // changes. The other nodes never see the cluster settle, so they keep only the order from before this change.
-        var unsettled = _view.IsCoordinator ? _previousOrder : null;
-        _previousOrder = unsettled?.WithConfiguration(Configuration) ?? new PreviousOrder(previous, Configuration);
+        var unsettledOrder = _view.IsCoordinator ? _previousOrder : null;
+        _previousOrder = unsettledOrder?.WithConfiguration(Configuration) ?? new PreviousOrder(previous, Configuration);
         RequestAllReportsAgain(previous, effects);
         Requests.DropCommandsForDeleted();
         Reprobes.OnReconfigured();
@@ -215,13 +215,13 @@ internal sealed class Coordinator
         Invariant.That(!changed.KnownOff.Contains(_view.Self));
         Invariant.That(changed.View.CompareTo(_fencing.View) >= 0);
         _fencing = changed;
-        FencingGrace.OnStandings(now, Standings, effects);
+        FencingGrace.OnFencingStateChanged(now, Standings, effects);
         InvalidatePlan();
     }
 
     public void OnNodeReport(NodeId from, NodeReport report, Effects effects)
     {
-        if (!_view.IsReportFor(from, report.View)) return;
+        if (!_view.IsReportToThisHead(from, report.View)) return;
         // A member that has reported in full now uses another configuration, so its earlier reports are void.
         if (Reports.HasAllResourcesOf(from) && !_view.IsCompatibleWith(report))
         {
@@ -242,7 +242,7 @@ internal sealed class Coordinator
 
     public void OnResourceReport(NodeId from, ResourceReport report, Effects effects)
     {
-        if (!_view.IsReportFor(from, report.View)) return;
+        if (!_view.IsReportToThisHead(from, report.View)) return;
         Requests.OnReport(from, report);
         if (!Reports.HasAllResourcesOf(from)) return;
         if (Configuration.FindResource(report.Resource) is not (>= 0 and var resource)) return;
@@ -259,7 +259,7 @@ internal sealed class Coordinator
 
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)
     {
-        if (!_view.IsReportFor(from, report.View)) return;
+        if (!_view.IsReportToThisHead(from, report.View)) return;
         _decisions.ReceiveFromMember(from, report.Operator, effects);
         Reprobes.RecordUnmanaged(report.Operator);
         var wasComplete = Reports.AreComplete;
@@ -290,7 +290,7 @@ internal sealed class Coordinator
         // A "fresh" request is for this view, and its idempotency key (Once) is not known yet. If it is a cleanup or a
         // refresh of a resource with a placement lock, only the lock is released now. The sender then repeats the
         // request, and the repetition is accepted.
-        var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasAcceptedKey(request.Once);
+        var isFresh = _view.IsReportToThisHead(from, request.View) && !_decisions.HasAcceptedKey(request.Once);
         if (isFresh && Locks.TryReleaseFor(request, effects)) return;
         if (!Requests.TryAccept(from, request, effects, out var changesState)) return;
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
@@ -317,7 +317,7 @@ internal sealed class Coordinator
 
     public void OnSettledWanted(NodeId from, ClusterSettledWanted wanted, Effects effects)
     {
-        if (!_view.IsReportFor(from, wanted.View)) return;
+        if (!_view.IsReportToThisHead(from, wanted.View)) return;
         Requests.OnSettledWanted(from);
         if (IsStable) Requests.ReportSettled(effects);
     }
@@ -356,7 +356,7 @@ internal sealed class Coordinator
     private void MakePlan(Effects effects)
     {
         Tickets.ScheduleSurvey(effects);
-        if (_view.LastQuorumDecision is { Quorate: true } && _view.Standings.IsReported)
+        if (_view.LastQuorumDecision is { Quorate: true } && _view.AbsentNodes.IsReported)
             _knownOffWithQuorum = Standings.Off;
         if (!_view.IsCoordinator || _view.Current is not { } view)
         {
@@ -367,7 +367,7 @@ internal sealed class Coordinator
             return;
         }
 
-        if (Configuration.Properties.FencingEnabled && !_view.Standings.IsReported)
+        if (Configuration.Properties.FencingEnabled && !_view.AbsentNodes.IsReported)
         {
             // The fencing state of another view may be wrong in this one, so neither recover nor fence based on it.
             Plan.Clear();
@@ -430,14 +430,14 @@ internal sealed class Coordinator
         // BuildSituation treats a node whose maintenance has ended as still in maintenance until the probes have begun.
         // Use the operator's actual setting here, so that its orphans hold back the steps that wait for them at once.
         // The orphans themselves are stopped only after the probes.
-        var orphans =
+        var orphanPlanner =
             new OrphanStopPlanner(BuildSituation(Reports) with { Maintenance = _decisions.State.Maintenance }, Plan);
-        orphans.ExplainBlockedStops();
-        orphans.RemoveStepsWaitingForOrphans();
+        orphanPlanner.ExplainBlockedStops();
+        orphanPlanner.RemoveStepsWaitingForOrphans();
         if (Reprobes.IsInProgress) return false;
         // A configuration change can make the stops of an orphan and its neighbours wait for each other.
-        orphans.BreakCycle();
-        foreach (var orphan in orphans.GetDueOrphans())
+        orphanPlanner.BreakCycle();
+        foreach (var orphan in orphanPlanner.GetDueOrphans())
         {
             if (StopOrphan.GetNextAction(orphan.Status.State) is not { } action) continue;
             Reports.Orphans.MarkStopSent(orphan);
@@ -445,7 +445,7 @@ internal sealed class Coordinator
             _resendTimer.Arm(effects);
         }
 
-        return orphans.IsSettled;
+        return orphanPlanner.IsSettled;
     }
 
     /// <summary>Collects all inputs of the planner.</summary>
@@ -464,7 +464,7 @@ internal sealed class Coordinator
         DeadtimeOver = FencingGrace.IsDeadtimeOver, IsRegrouping = FencingGrace.IsRegrouping,
         // Emptied holds the nodes that are in standby or locked.
         Standby = _decisions.State.Emptied | DrainingNodes, Locked = _decisions.State.Locked,
-        Maintenance = _decisions.State.Maintenance | (Reprobes.IsInProgress ? Reprobes.Maintenance : NodeSet.Empty),
+        Maintenance = _decisions.State.Maintenance | (Reprobes.IsInProgress ? Reprobes.RecordedMaintenanceNodes : NodeSet.Empty),
         IsManaged = Reprobes.ExcludeAwaitingProbes(_decisions.IsManaged),
         Leaving = reports.Leaving, IsShuttingDown = reports.IsShuttingDown,
         IsWanted = _decisions.ShouldRun, EnabledMemberCounts = _decisions.EnabledMembers,

@@ -74,10 +74,10 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
     public void OnQuorumEnding(NodeId from, QuorumEnding ending, Effects effects)
     {
         if (!view.IsFromCoordinator(from, ending.View) || coordinator.Departure.IsLeaving) return;
-        var restarts = coordinator.Departure.Restarts || !_isConsultingClients;
+        var shouldRestart = coordinator.Departure.Restarts || !_isConsultingClients;
         effects.Raise(new LeavingWithQuorum());
         LeaveWithoutVeto(effects);
-        coordinator.Departure.Restarts = restarts;
+        coordinator.Departure.Restarts = shouldRestart;
         _leavesWithQuorum = true;
     }
 
@@ -98,9 +98,9 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
     {
         var departure = coordinator.Departure;
         if (departure.AwaitsSpace) return;
-        var restarts = ShouldRestart();
+        var shouldRestart = ShouldRestart();
         LeaveWithoutVeto(effects);
-        departure.Restarts = restarts;
+        departure.Restarts = shouldRestart;
         departure.AwaitsSpace = true;
     }
 
@@ -108,9 +108,9 @@ internal sealed class LeaveCommandHandler(ManagerView view, Coordinator coordina
     public void LeaveWithoutCoordinator(bool mayRestart, Effects effects)
     {
         var departure = coordinator.Departure;
-        var restarts = mayRestart && ShouldRestart();
+        var shouldRestart = mayRestart && ShouldRestart();
         LeaveWithoutVeto(effects);
-        departure.Restarts = restarts;
+        departure.Restarts = shouldRestart;
         departure.LeaveWithoutCoordinator(effects);
     }
 

@@ -41,10 +41,10 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
         var situation = coordinator.BuildSituation(coordinator.Reports);
         if (!OperatorActionKind.Of(move.Action).IsSwitchover)
             return MoveValidator.WhyRefused(situation, decisions.State, move);
-        var check = new SwitchoverValidator(situation, decisions.State, move.Action, move.Subject);
-        if (check.WhyRefused(move.Node) is { } why) return why;
-        if (check.IsAlreadyPrimary(move.Node)) return "";
-        if (check.GetDataLoss(move.Node).Any() && check.Copies is { } copies)
+        var validator = new SwitchoverValidator(situation, decisions.State, move.Action, move.Subject);
+        if (validator.WhyRefused(move.Node) is { } reason) return reason;
+        if (validator.IsAlreadyPrimary(move.Node)) return "";
+        if (validator.GetDataLoss(move.Node).Any() && validator.Copies is { } copies)
             WritePermit(copies.Id, copies.State, move.Node, effects);
         return null;
     }
@@ -53,7 +53,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
     {
         // Drop the queries of earlier views, and an earlier copy of this query.
         _pendingQueries.RemoveAll(pending => pending.Move.View != view.Id || pending == (from, query));
-        if (view.IsReportFor(from, query.View) && _pendingQueries.Count < MaxPendingQueries)
+        if (view.IsReportToThisHead(from, query.View) && _pendingQueries.Count < MaxPendingQueries)
             _pendingQueries.Add((from, query));
     }
 
@@ -73,13 +73,13 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
         var situation = coordinator.BuildSituation(coordinator.Reports);
         // Queries are answered only when no move is open, and the operator state is committed.
         if (decisions.HasOpenMoves) EndOpenMoves(situation, effects);
-        else if (decisions.TryConfirm(effects)) AnswerQueries(situation, effects);
+        else if (decisions.TryEnsureCommitted(effects)) AnswerQueries(situation, effects);
     }
 
     /// <summary>Keeps each open move whose group runs as intended, and withdraws the others.</summary>
     private void EndOpenMoves(Situation situation, Effects effects)
     {
-        if (!decisions.TryConfirm(effects) || decisions.State.Overrides.Any(IsAwaitingPermit)) return;
+        if (!decisions.TryEnsureCommitted(effects) || decisions.State.Overrides.Any(IsAwaitingPermit)) return;
         foreach (var groupOverride in decisions.State.Overrides)
         {
             if (groupOverride.Moving is not { } node) continue;
@@ -117,7 +117,7 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
             // The candidate has declined if its state has gone from Promoting back to Started.
             if (state != ResourceState.Started) continue;
             var wasPromoting = _promotingSwitchovers.Remove(groupOverride);
-            if (!wasPromoting || !decisions.TryConfirm(effects)) continue;
+            if (!wasPromoting || !decisions.TryEnsureCommitted(effects)) continue;
             decisions.EndMove(groupOverride, hasSucceeded: false, effects);
             coordinator.OnOperatorStateChanged(effects);
             return;
@@ -186,8 +186,8 @@ internal sealed class OpenMoveTracker(ManagerView view, OperatorDecisions decisi
         var groupOverride = decisions.State.WordOn(move.Group);
         var isInForce = move.IsAway ? groupOverride.Banned.Contains(move.Node) : groupOverride.Preferred == move.Node;
         if (isInForce) return "";
-        return MoveValidator.WhyNotMoved(situation, move.Group, move.Node, move.IsAway) is { } why
-            ? $"the move has failed, and is withdrawn: {why}"
+        return MoveValidator.WhyNotMoved(situation, move.Group, move.Node, move.IsAway) is { } reason
+            ? $"the move has failed, and is withdrawn: {reason}"
             : "";
     }
 }

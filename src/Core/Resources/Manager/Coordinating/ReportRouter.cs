@@ -40,7 +40,7 @@ internal sealed class ReportRouter(
                 OnMemberReportWanted(input.From, request, effects);
                 break;
             case WitnessClaimants claimants when view.IsFromCoordinator(input.From, claimants.View):
-                view.TryUpdateQuorum(new WitnessReached(claimants.View, claimants.Nodes));
+                view.UpdateQuorumForecast(new WitnessReached(claimants.View, claimants.Nodes));
                 break;
             case ActionsRevoked revoked:
                 coordinator.Reports.OnRevoked(input.From, revoked);
@@ -98,8 +98,8 @@ internal sealed class ReportRouter(
     private bool RefersToFutureAction(NodeId from, Message message) => message switch
     {
         ResourceReport report =>
-            view.IsReportFor(from, report.View) && report.Status.ActionId > coordinator.Actions.LastActionId,
-        NodeReport report => view.IsReportFor(from, report.View)
+            view.IsReportToThisHead(from, report.View) && report.Status.ActionId > coordinator.Actions.LastActionId,
+        NodeReport report => view.IsReportToThisHead(from, report.View)
             && report.Statuses.Any(each => each.Status.ActionId > coordinator.Actions.LastActionId),
         _ => false,
     };

@@ -46,7 +46,7 @@ internal sealed class SurvivalSurvey(
     {
         DiscardIfOutdated();
         var whyUnknown = "";
-        if (!view.IsReportFor(from, query.View)) whyUnknown = "the membership is changing";
+        if (!view.IsReportToThisHead(from, query.View)) whyUnknown = "the membership is changing";
         else if (CurrentInputs is null) whyUnknown = DescribeInstability();
 
         if (whyUnknown == "" && _inputs is null && readiness.TryCollectReports(now, effects))
@@ -80,7 +80,7 @@ internal sealed class SurvivalSurvey(
     private IEnumerable<NodeSurvival?> EnumerateSteps(Situation situation) =>
         situation.Members
             .Select(node => new NodeFailureForecast(situation, node, view.Self, readiness, DoubtfulMembers))
-            .SelectMany(loss => loss.Predict());
+            .SelectMany(forecast => forecast.Predict());
 
     /// <summary>
     /// Discards the survey if its inputs have changed. The survey reads the coordinator's live tables, so further steps
@@ -109,9 +109,9 @@ internal sealed class SurvivalSurvey(
         if (!lost.IsEmpty)
             return $"the cluster has yet to recover from the loss of {string.Join(", ", lost.Select(cluster.NameOf))}";
         // A passing obstacle is a temporary one.
-        var group = Array.FindIndex(plan.Obstacles, obstacle => obstacle.IsPassing);
-        return group >= 0
-            ? $"{cluster.Groups[group].Id} is not at rest: {plan.Obstacles[group].Describe(cluster)}"
+        var groupIndex = Array.FindIndex(plan.Obstacles, obstacle => obstacle.IsPassing);
+        return groupIndex >= 0
+            ? $"{cluster.Groups[groupIndex].Id} is not at rest: {plan.Obstacles[groupIndex].Describe(cluster)}"
             : "the cluster is changing";
     }
 

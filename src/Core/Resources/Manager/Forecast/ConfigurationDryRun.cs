@@ -40,18 +40,18 @@ internal sealed class ConfigurationDryRun(
         Invariant.That(situation.Quorate && situation.Reported.Contains(situation.Members));
         Invariant.That(attributes.IsWhole);
         // 1. Under the current configuration: stop the groups that the client disables, and let the cluster settle.
-        var before = DryRun.SimulateSituation(situation with
+        var currentRun = DryRun.SimulateSituation(situation with
         {
             IsWanted = [.. _current.Groups.Select((group, i) => situation.IsWanted[i] && !IsDisabled(group))],
         });
-        var settled = before.After.Table;
+        var settled = currentRun.After.Table;
         // 2. Stop what depends on the deleted resources. This also marks those stops as done in the settled table.
-        var userStops = StopUsersOfDeleted(before.After);
+        var userStops = StopUsersOfDeleted(currentRun.After);
         // 3. Convert the settled state to the next configuration, and let the cluster settle again.
-        var nextSituation = BuildNextSituation(ConvertTable(settled, toStop)) with { Orphans = before.After.Orphans };
-        var after = DryRun.SimulateSituation(nextSituation, KeepsQuorum());
-        PlannedAction[] stops = [.. before.Actions, .. userStops, .. GetStopsOfDeleted(settled)];
-        return new ForeseenChange(stops, after.Actions) { Run = after };
+        var nextSituation = BuildNextSituation(ConvertTable(settled, toStop)) with { Orphans = currentRun.After.Orphans };
+        var nextRun = DryRun.SimulateSituation(nextSituation, KeepsQuorum());
+        PlannedAction[] stops = [.. currentRun.Actions, .. userStops, .. GetStopsOfDeleted(settled)];
+        return new ForeseenChange(stops, nextRun.Actions) { Run = nextRun };
 
         // An id that also names a resource means a restart of that resource, and not a disabled group.
         bool IsDisabled(ResourceGroup group) => toStop.Contains(group.Id) && _current.FindResource(group.Id) < 0;
@@ -63,7 +63,7 @@ internal sealed class ConfigurationDryRun(
     /// </summary>
     private bool KeepsQuorum() => PairRules.ChangeInvolvesPair(_current, next)
         || !VoteChange.IsBetween(_current, next)
-        || !QuorumForecast.IsLostByChange(_current, next, situation.Quorum.Rules, situation.Members);
+        || !QuorumForecast.WouldChangeCostQuorum(_current, next, situation.Quorum.Rules, situation.Members);
 
     /// <summary>
     /// The resources that the change deletes, last first. None in maintenance mode, where nothing is stopped.
@@ -168,9 +168,9 @@ internal sealed class ConfigurationDryRun(
         ResourceStatus ConvertStatus(ResourceStatus status, NodeId node, Resource previous, Resource resource)
         {
             if (resource.HasSameDefinition(previous)) return status;
-            var restarts = status.State.IsRunning() && toStop.Contains(previous.Id)
+            var needsRestart = status.State.IsRunning() && toStop.Contains(previous.Id)
                 && GetManagedNodes(previous).Contains(node);
-            return ResourceStatus.Unknown with { State = status.State, Demands = restarts ? OnFail.Restart : default };
+            return ResourceStatus.Unknown with { State = status.State, Demands = needsRestart ? OnFail.Restart : default };
         }
     }
 

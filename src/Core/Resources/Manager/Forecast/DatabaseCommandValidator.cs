@@ -87,12 +87,12 @@ internal sealed class DatabaseCommandValidator(
         if (order.Node != "" && !(RequestedNode is { } requestedNode && copies.RunningNodes.Contains(requestedNode)))
             return RefuseWithStatusHint($"no copy runs on '{order.Node}'");
         // An open procedure blocks another one, unless data is stranded, which an undo must be able to repair.
-        if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } open && copies.StrandedDataPlace is null)
+        if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } openProcedure && copies.StrandedDataPlace is null)
         {
-            if (IsSameGoal(requested, open.Goal) && !order.IsCheckOnly) return ContinueProcedure(open);
+            if (IsSameGoal(requested, openProcedure.Goal) && !order.IsCheckOnly) return ContinueProcedure(openProcedure);
             // A procedure that only waits for its standbys may be replaced, and an upgrade may be replaced by its undo.
-            var isReplaceable = open.Stage == DatabaseStage.Following
-                || (requested.Task == DatabaseTask.Undo && IsUndoable(open));
+            var isReplaceable = openProcedure.Stage == DatabaseStage.Following
+                || (requested.Task == DatabaseTask.Undo && IsUndoable(openProcedure));
             if (!isReplaceable || order.IsCheckOnly)
                 return RefuseWithStatusHint($"its {copies.Procedure?.Name} is under way");
         }
@@ -110,9 +110,9 @@ internal sealed class DatabaseCommandValidator(
     }
 
     /// <summary>Whether the goals are equal. A path that the request leaves empty matches any.</summary>
-    private static bool IsSameGoal(DatabaseGoal requested, DatabaseGoal open) => requested.Task == open.Task
-        && requested.Time == open.Time && requested.Target == open.Target
-        && (requested.Place is not { } place || MergePlaces(place, open.Place) == open.Place);
+    private static bool IsSameGoal(DatabaseGoal requested, DatabaseGoal openProcedure) => requested.Task == openProcedure.Task
+        && requested.Time == openProcedure.Time && requested.Target == openProcedure.Target
+        && (requested.Place is not { } place || MergePlaces(place, openProcedure.Place) == openProcedure.Place);
 
     /// <summary>Returns the given version and paths, with each empty path replaced by that of the fallback.</summary>
     private static ServerPlace MergePlaces(ServerPlace requested, ServerPlace? fallback) => new(
@@ -120,7 +120,7 @@ internal sealed class DatabaseCommandValidator(
         ValueOrFallback(requested.Data, fallback?.Data),
         ValueOrFallback(requested.Config, fallback?.Config), ValueOrFallback(requested.Wal, fallback?.Wal));
 
-    private static string ValueOrFallback(string given, string? fallback) => given != "" ? given : fallback ?? "";
+    private static string ValueOrFallback(string requestedValue, string? fallback) => requestedValue != "" ? requestedValue : fallback ?? "";
 
     /// <summary>Whether this is an unfinished upgrade that is past its checks, so that an undo applies.</summary>
     private static bool IsUndoable(DatabaseProcedure procedure) =>
@@ -150,8 +150,8 @@ internal sealed class DatabaseCommandValidator(
     }
 
     /// <summary>Continues the open procedure. A failed upgrade is retried.</summary>
-    private DatabaseCommandResult ContinueProcedure(DatabaseProcedure open) => new(
-        open.Failure == "" ? null : Record with { Procedure = open with { Id = order.Id, Failure = "" } },
+    private DatabaseCommandResult ContinueProcedure(DatabaseProcedure openProcedure) => new(
+        openProcedure.Failure == "" ? null : Record with { Procedure = openProcedure with { Id = order.Id, Failure = "" } },
         [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
 
     /// <summary>
@@ -206,14 +206,14 @@ internal sealed class DatabaseCommandValidator(
             return new(Next: null, [HarmlessStep($"set {place.Parameters[0]} again")]);
         if (Record.Procedure is { Stage: DatabaseStage.Failed, IsCheckOnly: false } && Primary is not null)
             return new(Record with { Procedure = null }, [HarmlessStep($"forget the failed {copies.Procedure?.Name}")]);
-        if (Record.Procedure is not { IsOpen: true } open) return new(Next: null, Consequences: []);
-        if (open.Stage == DatabaseStage.Following)
+        if (Record.Procedure is not { IsOpen: true } openProcedure) return new(Next: null, Consequences: []);
+        if (openProcedure.Stage == DatabaseStage.Following)
             return new(Record.WithStage(DatabaseStage.Done),
                 [HarmlessStep("stop waiting for the standbys, and undo nothing")]);
-        if (open.Stage != DatabaseStage.Checking && NeedsUndo(open))
+        if (openProcedure.Stage != DatabaseStage.Checking && NeedsUndo(openProcedure))
             return DatabaseCommandResult.Refused(
                 $"the database would be left without a primary; run 'ocf database undo-upgrade {copies.Id}'");
-        var cancelled = open with { Stage = DatabaseStage.Failed, Failure = DatabaseProcedure.Cancelled };
+        var cancelled = openProcedure with { Stage = DatabaseStage.Failed, Failure = DatabaseProcedure.Cancelled };
         return new(
             Record with { Procedure = cancelled },
             [HarmlessStep($"cancel the {copies.Procedure?.Name}, and keep the data from before it")]);
@@ -223,10 +223,10 @@ internal sealed class DatabaseCommandValidator(
     /// Whether the procedure has gone too far to be cancelled, so that only <c>undo-upgrade</c> can make the parameters
     /// and the data match again.
     /// </summary>
-    private bool NeedsUndo(DatabaseProcedure open) => open.Goal switch
+    private bool NeedsUndo(DatabaseProcedure openProcedure) => openProcedure.Goal switch
     {
         // An upgrade holds elections back, or has already set the new version's parameters.
-        { Task: DatabaseTask.Upgrade, Place: { } place } => open.HoldsElections || copies.IsConfiguredFor(place),
+        { Task: DatabaseTask.Upgrade, Place: { } place } => openProcedure.HoldsElections || copies.IsConfiguredFor(place),
         // An undo has no previous data on record, or has set the old version's parameters without recording the ones
         // to which a cancellation could return (Successor).
         { Task: DatabaseTask.Undo, Place: { } place } =>
@@ -239,15 +239,15 @@ internal sealed class DatabaseCommandValidator(
         if (Primary is not { } primary) return RefuseWithStatusHint("it has no primary");
         if (WhyNotStreaming(copies.RunningNodes - primary) is { } why)
             return RefuseWithStatusHint($"{why}; 'ocf resource restart {copies.Id}' restarts all copies at once");
-        var check = new SwitchoverValidator(situation, decisions, OperatorAction.Switchover, copies.Id);
+        var switchoverValidator = new SwitchoverValidator(situation, decisions, OperatorAction.Switchover, copies.Id);
         // The restart applies a lower server limit. A standby can lower a limit only after its primary has, so the
         // primary must restart in place, without a switchover.
         var lowersLimits = copies.GetReportedCopy(primary).Facts is { LowersLimits: true };
-        var nextPrimary = RequestedNode ?? (lowersLimits ? primary : check.ChooseCandidate());
+        var nextPrimary = RequestedNode ?? (lowersLimits ? primary : switchoverValidator.ChooseCandidate());
         if (nextPrimary != primary && lowersLimits)
             return DatabaseCommandResult.Refused(
                 $"a limit can be lowered only in place; name {NameOf(primary)} or no node");
-        if (nextPrimary != primary && check.WhyRefused(nextPrimary) is { } refusal)
+        if (nextPrimary != primary && switchoverValidator.WhyRefused(nextPrimary) is { } refusal)
         {
             // Refuse only if the operator has named the node. Otherwise fall back to a restart in place.
             if (RequestedNode is not null) return DatabaseCommandResult.Refused(refusal);
@@ -265,7 +265,7 @@ internal sealed class DatabaseCommandValidator(
             .. lowersLimits && standbySteps.Length > 0
                 ? new[] { HarmlessStep("restart the standbys again, for the lower limits") }
                 : [],
-            .. check.GetSlotLoss(nextPrimary),
+            .. switchoverValidator.GetSlotLoss(nextPrimary),
         ]);
     }
 
@@ -284,14 +284,14 @@ internal sealed class DatabaseCommandValidator(
                 $"the copy on {FormatNodes(absent)} may have commits that the archive and the other copies "
                 + $"lack; bring it "
                 + "back, or accept their loss by restoring to the present time");
-        string loss;
-        if (goal.TakesAllWal) loss = "replace the present data by the newest backup and all WAL since";
+        string lossDescription;
+        if (goal.TakesAllWal) lossDescription = "replace the present data by the newest backup and all WAL since";
         else if (isPointInTime)
-            loss =
+            lossDescription =
                 $"lose all commits after {goal.FormatRestoreTarget()}, which is "
                 + $"{FormatDuration(order.Date - goal.Time)} ago";
-        else loss = $"lose all commits after {goal.FormatRestoreTarget()}";
-        return BeginRestore(goal, RequestedNode, loss);
+        else lossDescription = $"lose all commits after {goal.FormatRestoreTarget()}";
+        return BeginRestore(goal, RequestedNode, lossDescription);
     }
 
     private DatabaseCommandResult PlanUndoRestore(DatabaseGoal goal)
@@ -314,14 +314,14 @@ internal sealed class DatabaseCommandValidator(
     }
 
     /// <summary>Begins a restore.</summary>
-    /// <param name="chosen">
+    /// <param name="chosenNode">
     /// The node that restores; null for the primary or, if there is none, the node whose copy has the most WAL.
     /// </param>
-    private DatabaseCommandResult BeginRestore(DatabaseGoal goal, NodeId? chosen, string loss)
+    private DatabaseCommandResult BeginRestore(DatabaseGoal goal, NodeId? chosenNode, string lossDescription)
     {
         if (copies.RunningNodes.IsEmpty) return RefuseWithStatusHint("no copy runs");
         // Among copies with equal WAL, the last primary wins.
-        var node = chosen ?? Primary ?? copies.RunningNodes.Select(each => each)
+        var node = chosenNode ?? Primary ?? copies.RunningNodes.Select(each => each)
             .MaxBy(each => (GetWalPosition(each).Rank, each == Record.Primary?.Node));
         if (WhyCannotRestore(node) is { } why) return DatabaseCommandResult.Refused(why);
         var procedure = new DatabaseProcedure(
@@ -333,7 +333,7 @@ internal sealed class DatabaseCommandValidator(
             procedure with { Timeline = timeline },
             [
                 new(Consequence.Outage, $"take no writes while {NameOf(node)} replays the WAL", IsHarmful: true),
-                new(DataTopic, loss, IsHarmful: true), .. DescribeLossOfAllSlots(),
+                new(DataTopic, lossDescription, IsHarmful: true), .. DescribeLossOfAllSlots(),
                 HarmlessStep($"set the present data aside on {NameOf(node)}, and rewind or copy the standbys"),
             ]);
     }
@@ -350,17 +350,17 @@ internal sealed class DatabaseCommandValidator(
 
     private DatabaseCommandResult PlanUpgrade(DatabaseGoal requested)
     {
-        if (requested.Place is not { } given) return DatabaseCommandResult.Refused("an upgrade needs a version");
+        if (requested.Place is not { } requestedPlace) return DatabaseCommandResult.Refused("an upgrade needs a version");
         if (Primary is not { } primary) return RefuseWithStatusHint("it has no primary; enable it if it is disabled");
-        var from = ServerPlace.FromParameters(
+        var oldPlace = ServerPlace.FromParameters(
             copies.GetReportedCopy(primary).Version, DatabaseSettings.CreateParameterLookup(_resource));
-        if (given.Version == from.Version) return new(Next: null, Consequences: []);
-        if (given.Version < from.Version)
-            return DatabaseCommandResult.Refused($"it runs version {from.Version}, and only 'undo-upgrade' leads back");
-        var to = MergePlaces(given, from);
+        if (requestedPlace.Version == oldPlace.Version) return new(Next: null, Consequences: []);
+        if (requestedPlace.Version < oldPlace.Version)
+            return DatabaseCommandResult.Refused($"it runs version {oldPlace.Version}, and only 'undo-upgrade' leads back");
+        var newPlace = MergePlaces(requestedPlace, oldPlace);
         // Both versions may share the configuration directory, but no other path. Each parameter has the form
         // "key=value", and an empty value is no path.
-        var sharedParameters = to.Parameters.Intersect(from.Parameters).Select(parameter => parameter.Split('=', 2));
+        var sharedParameters = newPlace.Parameters.Intersect(oldPlace.Parameters).Select(parameter => parameter.Split('=', 2));
         var sharedPath = sharedParameters.FirstOrDefault(keyAndValue => keyAndValue is [not "config", not ""]);
         if (sharedPath is [var key, _])
             return DatabaseCommandResult.Refused($"the old version keeps its '{key}' for the way back; add {key}=PATH");
@@ -369,31 +369,31 @@ internal sealed class DatabaseCommandValidator(
             (copies.Nodes - primary).Where(copies.State.IsServerRunning) | (copies.RunningNodes - primary);
         if (WhyNotStreaming(standbyNodes) is { } why) return RefuseWithStatusHint(why);
         var procedure = new DatabaseProcedure(
-            order.Id, requested with { Place = to }, DatabaseStage.Checking, primary, copies.RunningNodes,
+            order.Id, requested with { Place = newPlace }, DatabaseStage.Checking, primary, copies.RunningNodes,
             copies.RunningNodes,
-            From: from);
+            From: oldPlace);
         return BeginProcedure(
             procedure,
             [
-                HarmlessStep($"set {FormatChangedParameters(from, to)}"),
+                HarmlessStep($"set {FormatChangedParameters(oldPlace, newPlace)}"),
                 new(
                     Consequence.Outage,
                     $"stop the database until pg_upgrade has copied it on {NameOf(primary)}",
                     IsHarmful: true),
-                .. from.Version < FirstVersionKeepingSlots ? DescribeLossOfAllSlots() : [],
-                HarmlessStep($"copy the standbys anew, and keep the data of version {from.Version} on all nodes"),
+                .. oldPlace.Version < FirstVersionKeepingSlots ? DescribeLossOfAllSlots() : [],
+                HarmlessStep($"copy the standbys anew, and keep the data of version {oldPlace.Version} on all nodes"),
             ]);
     }
 
     private DatabaseCommandResult PlanUndoUpgrade()
     {
         // The version and paths of the data from before an unfinished upgrade; null if there is no such upgrade.
-        var unfinished = Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.StrandedDataPlace;
-        if (unfinished is null && Record.Former is { } previous) return PlanUndoFinishedUpgrade(previous);
+        var placeBeforeUnfinishedUpgrade = Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.StrandedDataPlace;
+        if (placeBeforeUnfinishedUpgrade is null && Record.Former is { } previous) return PlanUndoFinishedUpgrade(previous);
         // An unfinished upgrade has no new data, so no write is at stake, and nothing may block the undo.
-        if (unfinished is not null)
+        if (placeBeforeUnfinishedUpgrade is not null)
             return BeginProcedure(
-                CreateUndoProcedure(unfinished, Record.Primary?.Node ?? default), [DescribeRestart(unfinished)]);
+                CreateUndoProcedure(placeBeforeUnfinishedUpgrade, Record.Primary?.Node ?? default), [DescribeRestart(placeBeforeUnfinishedUpgrade)]);
         return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
             ? new(Next: null, Consequences: [])
             : DatabaseCommandResult.Refused("the cluster knows of no upgrade");
@@ -433,10 +433,10 @@ internal sealed class DatabaseCommandValidator(
         return new(ProcedureRules.AdvanceIfAllChecked(Record, begun), consequences);
     }
 
-    private static string FormatChangedParameters(ServerPlace from, ServerPlace to) =>
+    private static string FormatChangedParameters(ServerPlace oldPlace, ServerPlace newPlace) =>
         string.Join(
             ' ',
-            to.Parameters.Except(from.Parameters)
+            newPlace.Parameters.Except(oldPlace.Parameters)
                 .Select(parameter => parameter[..Math.Min(parameter.Length, MaxParameterLength)]));
 
     /// <summary>Formats a duration in the largest unit of which it has at least two.</summary>

@@ -34,27 +34,27 @@ internal sealed class DryRun : IForecastLog
         Before = before;
         _isQuorate = isQuorate;
         _leaving = before.Leaving;
-        var start = CompletePendingActions(afterCommand);
-        var table = start.Table;
+        var startSituation = CompletePendingActions(afterCommand);
+        var table = startSituation.Table;
         // An instance with changed parameters is reloaded if its agent can do that, and restarted otherwise. Only its
         // node can find out which, so assume a restart.
         foreach (var group in Cluster.Groups)
         foreach (var index in group.Members.Select(member => member.Index))
-        foreach (var node in start.GetReloadingNodes(group, index))
+        foreach (var node in startSituation.GetReloadingNodes(group, index))
             table.Set(node, index, table[node, index] with { Demands = OnFail.Restart, IsOutdated = false });
         // A group that becomes managed again on a node is probed there, and a dead instance is then found stopped.
-        foreach (var group in Cluster.Groups.Where(each => start.IsManaged[each.Index]))
+        foreach (var group in Cluster.Groups.Where(each => startSituation.IsManaged[each.Index]))
         {
             // Where the group was unmanaged before: on the nodes in maintenance, or else on all members.
-            var unmanagedOn = before.IsManaged[group.Index] ? before.Maintenance : start.Members;
-            foreach (var node in unmanagedOn - start.Maintenance)
+            var unmanagedOn = before.IsManaged[group.Index] ? before.Maintenance : startSituation.Members;
+            foreach (var node in unmanagedOn - startSituation.Maintenance)
             foreach (var index in group.Members.Select(member => member.Index))
                 if (table[node, index]
                     is { State: ResourceState.Failed, Failed.ExitCode: AgentVerdict.NotRunning } dead)
                     table.Set(node, index, dead with { State = ResourceState.Stopped, IsFailedPrimary = false });
         }
 
-        _forecast = new Forecast(start) { HasQuorum = HasQuorum };
+        _forecast = new Forecast(startSituation) { HasQuorum = HasQuorum };
     }
 
     public Situation Before { get; }
@@ -206,10 +206,10 @@ internal sealed class DryRun : IForecastLog
     /// </summary>
     private bool HasQuorum(NodeSet members)
     {
-        var gone = (Before.Members & Cluster.MemberNodes) - members;
+        var departedMembers = (Before.Members & Cluster.MemberNodes) - members;
         if (!_isQuorate) return false;
-        if (gone.IsEmpty) return true;
-        var haveAllLeftCleanly = _leaving.Contains(gone);
+        if (departedMembers.IsEmpty) return true;
+        var haveAllLeftCleanly = _leaving.Contains(departedMembers);
         return haveAllLeftCleanly
             ? Before.Quorum.WouldHaveQuorumAfterLeave(Cluster, members & Cluster.MemberNodes)
             : Before.Quorum.WouldHaveQuorum(Cluster, members);
@@ -286,13 +286,13 @@ internal sealed class DryRun : IForecastLog
     private void AddStepsAfterShutdownLocks()
     {
         if (Cluster.Properties.ShutdownLockLimit == TimeSpan.Zero || !KeepsQuorum) return;
-        var gone = Before.Members - After.Members;
+        var departedMembers = Before.Members - After.Members;
         PlacementLock[] remainingLocks =
-            [.. After.Locks.Where(each => each.Node is not { } node || !gone.Contains(node))];
+            [.. After.Locks.Where(each => each.Node is not { } node || !departedMembers.Contains(node))];
         if (remainingLocks.Length == After.Locks.Count) return;
-        var later = new DryRun(After, After with { Locks = remainingLocks });
-        later.RunRounds();
-        Steps.AddRange(later.Steps.Select(step => step with { Action = PreviewStep.Later + step.Action }));
+        var laterRun = new DryRun(After, After with { Locks = remainingLocks });
+        laterRun.RunRounds();
+        Steps.AddRange(laterRun.Steps.Select(step => step with { Action = PreviewStep.Later + step.Action }));
     }
 
     private IEnumerable<ResourceGroup> GetActiveGroups(NodeId node) => Cluster.Groups.Where(

@@ -113,10 +113,10 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         var newestReport =
             peers.Where(report => !wasPromotedByHand || report.Copy.Position.Timeline <= State.Record.Timeline)
                 .MaxBy(report => report.Copy.Position.Rank) ?? new CopyReport(node, Election: 0, candidate);
-        var newest = newestReport.Copy.Position;
+        var newestPosition = newestReport.Copy.Position;
         var unfetchedText = $"that {name} cannot fetch from a running copy";
         if (FindCommonWalEnd(candidate, newestReport.Copy) is not { } fork)
-            return $"lose all writes {unfetchedText} ({NameOf(newestReport.Node)} is on timeline {newest.Timeline}, "
+            return $"lose all writes {unfetchedText} ({NameOf(newestReport.Node)} is on timeline {newestPosition.Timeline}, "
                 + "and no report shows where their histories fork)";
 
         // Before its promotion the candidate fetches WAL from the running copies whose history continues its own (the
@@ -125,9 +125,9 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         var sources = peers.Where(report => copies.RunningNodes.Contains(report.Node) && report.Copy.IsSource)
             .Where(report => FindCommonWalEnd(candidate, report.Copy) == candidate.Position);
         var keptLsn = sources.Max(report => FindCommonWalEnd(report.Copy, newestReport.Copy)?.Lsn) ?? fork.Lsn;
-        var amountText = newest.Lsn > keptLsn
+        var amountText = newestPosition.Lsn > keptLsn
             ? $"{NameOf(newestReport.Node)} has at least "
-                + $"{DatabaseCopyFormatter.FormatSize(newest.Lsn - keptLsn)} more WAL"
+                + $"{DatabaseCopyFormatter.FormatSize(newestPosition.Lsn - keptLsn)} more WAL"
             : "no copy has reported any, but reports lag by seconds";
         return $"lose all writes after {DatabaseCopyFormatter.FormatLsn(fork.Lsn)} on timeline {fork.Timeline} "
             + $"{unfetchedText} ({amountText})";
@@ -140,12 +140,12 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
     /// </summary>
     private static WalPosition? FindCommonWalEnd(LocalCopy first, LocalCopy second)
     {
-        var shared =
+        var commonEnds =
             from firstEnd in (first.Forks?.Ends ?? []).Append(first.Position)
             from secondEnd in (second.Forks?.Ends ?? []).Append(second.Position)
             where firstEnd.Timeline == secondEnd.Timeline
             select (WalPosition?)(firstEnd.IsBehind(secondEnd) ? firstEnd : secondEnd);
-        return shared.LastOrDefault();
+        return commonEnds.LastOrDefault();
     }
 
     /// <summary>Returns the nodes whose copies the election needs in addition to the given ones.</summary>

@@ -58,12 +58,12 @@ internal sealed class Forecast(Situation initial)
         var members = _situation.Members - nodes;
         // No time passes, so every absent node counts at once as past its grace period (Missed).
         var missed = _configuration.AllNodes - members;
-        var hadMembers = _situation.Members.Overlaps(nodes);
+        var losesMembers = _situation.Members.Overlaps(nodes);
         _situation = _situation with
         {
             Members = members, Reported = members, Leaving = _situation.Leaving - nodes, Missed = missed,
         };
-        if (hadMembers) _situation = _situation with { Table = PlanSimulator.CompletePendingActions(_situation) };
+        if (losesMembers) _situation = _situation with { Table = PlanSimulator.CompletePendingActions(_situation) };
     }
 
     /// <summary>
@@ -76,7 +76,7 @@ internal sealed class Forecast(Situation initial)
     {
         _log = log;
         SimulateProbes();
-        StopLeasedBeforeDetach();
+        StopTicketResourcesBeforeDetach();
         // Each round but the last removes nodes, so the loop ends.
         while (true)
         {
@@ -84,13 +84,13 @@ internal sealed class Forecast(Situation initial)
                 ?? _situation.Quorum.WouldHaveQuorum(_configuration, _situation.Members);
             if (Readiness is not null)
             {
-                var reset = FindWatchdogResets(isQuorate, Readiness);
-                if (!reset.IsEmpty) SimulateLoss(reset);
+                var resetNodes = FindWatchdogResets(isQuorate, Readiness);
+                if (!resetNodes.IsEmpty) SimulateLoss(resetNodes);
             }
 
             // Remote nodes alone can manage nothing.
-            var hasMembers = _situation.Members.Overlaps(_configuration.MemberNodes);
-            if (!hasMembers || !Authority.MayManage(isQuorate, _configuration))
+            var hasNonRemoteMembers = _situation.Members.Overlaps(_configuration.MemberNodes);
+            if (!hasNonRemoteMembers || !Authority.MayManage(isQuorate, _configuration))
             {
                 StopWithoutQuorum();
                 break;
@@ -230,7 +230,7 @@ internal sealed class Forecast(Situation initial)
     /// <summary>
     /// Stops the resources that need a ticket on a leaving node that will not renew the ticket's lease.
     /// </summary>
-    private void StopLeasedBeforeDetach()
+    private void StopTicketResourcesBeforeDetach()
     {
         if (_situation.Leaving.IsEmpty) return;
         foreach (var (ticket, resource, isPromotedOnly) in TicketBinding.ListAll(_configuration))

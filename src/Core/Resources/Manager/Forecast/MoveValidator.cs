@@ -53,9 +53,9 @@ internal static class MoveValidator
         var bans = ScheduleExplainer.Explain(settled).ExplainBans(group, destinations);
         var banReasons = string.Join("; ", bans);
         if (banReasons != "") return banReasons;
-        var stuck = group.Members.FirstOrDefault(member => !GetNodesWithFailedStop(member).IsEmpty);
-        if (stuck is not null && !isClone)
-            return $"the stop of {stuck.Id} on {cluster.NameOf(GetNodesWithFailedStop(stuck).Lowest)} has failed; see "
+        var stuckMember = group.Members.FirstOrDefault(member => !GetNodesWithFailedStop(member).IsEmpty);
+        if (stuckMember is not null && !isClone)
+            return $"the stop of {stuckMember.Id} on {cluster.NameOf(GetNodesWithFailedStop(stuckMember).Lowest)} has failed; see "
                 + $"'ocf why {groupId}'";
         var destination = isAway ? "another node" : cluster.NameOf(node);
         return $"it cannot {(group.IsPromotable && !isAway ? "be promoted" : "start")} on {destination}; see 'ocf "

@@ -13,7 +13,7 @@ namespace Ocf.Resources;
 /// members on which a start may or may not fail, so the verdict is unknown if the recovery depends on one of them.
 /// </remarks>
 internal sealed class NodeFailureForecast(
-    Situation before, NodeId failedNode, NodeId coordinator, RecoveryReadiness readiness, DoubtfulNodes doubtful)
+    Situation before, NodeId failedNode, NodeId coordinatorNode, RecoveryReadiness readiness, DoubtfulNodes doubtful)
 {
     /// <summary>How many losses are explained before control is yielded.</summary>
     private const int LossesExplainedPerStep = 50;
@@ -82,21 +82,21 @@ internal sealed class NodeFailureForecast(
     /// </summary>
     private static IEnumerable<Outage> Summarize(List<Loss> losses)
     {
-        var distinct = losses.Select(loss => loss.Diagnosis).Distinct().Take(MaxDistinctOutages).ToList();
+        var listedDiagnoses = losses.Select(loss => loss.Diagnosis).Distinct().Take(MaxDistinctOutages).ToList();
         // One budget of service names is shared by all outages. Services beyond it are counted, but not named.
-        var remainingNames = Outage.MaxListedServices;
+        var remainingNameCount = Outage.MaxListedServices;
         foreach (var sameDiagnosis in losses.GroupBy(
-            loss => distinct.Contains(loss.Diagnosis) ? loss.Diagnosis : ToGenericDiagnosis(loss.Diagnosis)))
+            loss => listedDiagnoses.Contains(loss.Diagnosis) ? loss.Diagnosis : ToGenericDiagnosis(loss.Diagnosis)))
         {
-            var named = sameDiagnosis.Take(remainingNames).ToList();
+            var namedLosses = sameDiagnosis.Take(remainingNameCount).ToList();
             var (cause, reason, remedy) = sameDiagnosis.Key;
-            remainingNames -= named.Count;
+            remainingNameCount -= namedLosses.Count;
             if (sameDiagnosis.Count() == 1)
                 remedy =
                     remedy.Replace(Diagnosis.ServicePlaceholder, sameDiagnosis.First().Id, StringComparison.Ordinal);
             yield return new Outage(
-                cause, reason, remedy, sameDiagnosis.Count(), [.. from loss in named where loss.IsDown select loss.Id],
-                [.. from loss in named where !loss.IsDown select loss.Id]);
+                cause, reason, remedy, sameDiagnosis.Count(), [.. from loss in namedLosses where loss.IsDown select loss.Id],
+                [.. from loss in namedLosses where !loss.IsDown select loss.Id]);
         }
 
         static Diagnosis ToGenericDiagnosis(Diagnosis diagnosis) =>
@@ -135,7 +135,7 @@ internal sealed class NodeFailureForecast(
     /// </summary>
     private NodeSet[]? PredictPossibleHosts()
     {
-        if (failedNode == coordinator) return null;
+        if (failedNode == coordinatorNode) return null;
         return before.MayRun?
             .Select((nodes, i) =>
                 before.Table[failedNode, i].State == ResourceState.Stopped ? nodes - failedNode : nodes).ToArray();

@@ -36,9 +36,9 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     {
         var properties = Cluster.Properties;
         var hasQuorum = after.Quorum.WouldHaveQuorum(Cluster, survivors);
-        var actsAnyway = properties is { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false }
+        var actsWithoutQuorum = properties is { NoQuorumPolicy: NoQuorumPolicy.Ignore, FencingEnabled: false }
             && survivors.Overlaps(Cluster.MemberNodes);
-        if (!hasQuorum && !actsAnyway) return DiagnoseQuorum(survivors);
+        if (!hasQuorum && !actsWithoutQuorum) return DiagnoseQuorum(survivors);
         if (properties.MaintenanceMode)
             return new(
                 OutageCause.Maintenance, "the cluster is in maintenance mode",
@@ -63,8 +63,8 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
             return new(
                 OutageCause.Ticket, $"this cluster does not hold the ticket {ticket}",
                 $"if no other site holds it, run 'ocf ticket grant {ticket}'");
-        if (GetDependencies(group, Cluster).FirstOrDefault(each => IsCauseFor(each, group)) is { } needed)
-            return new(OutageCause.Dependency, $"it depends on {needed.Id}", $"keep {needed.Id} available");
+        if (GetDependencies(group, Cluster).FirstOrDefault(each => ExplainsLossOf(each, group)) is { } neededGroup)
+            return new(OutageCause.Dependency, $"it depends on {neededGroup.Id}", $"keep {neededGroup.Id} available");
         // A group that runs, and only lacks a primary, may have no instance that can be promoted.
         var replicaDiagnosis = isDown ? null : DiagnoseReplicas(group);
         return replicaDiagnosis ?? DiagnosePlacement(group);
@@ -121,9 +121,9 @@ internal sealed class OutageDiagnoser(Situation after, NodeId failedNode, bool[]
     /// Whether a needed group explains this group's loss, because it is lost too or does not run. It does not if the
     /// two need each other, since each would then be named as the cause of the other.
     /// </summary>
-    private bool IsCauseFor(ResourceGroup needed, ResourceGroup group) =>
-        (isLost[needed.Index] || after.Table.RunningOn(needed.Members[0].Index).IsEmpty)
-        && !GetDependencies(needed, Cluster).Any(each => each.Index == group.Index);
+    private bool ExplainsLossOf(ResourceGroup neededGroup, ResourceGroup group) =>
+        (isLost[neededGroup.Index] || after.Table.RunningOn(neededGroup.Members[0].Index).IsEmpty)
+        && !GetDependencies(neededGroup, Cluster).Any(each => each.Index == group.Index);
 
     /// <summary>Returns a diagnosis if no running instance of the group could be promoted; otherwise null.</summary>
     private Diagnosis? DiagnoseReplicas(ResourceGroup group)

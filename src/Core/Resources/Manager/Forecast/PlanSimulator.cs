@@ -39,7 +39,7 @@ internal static class PlanSimulator
         {
             // A cleanup or refresh also releases the placement lock of the resource's group.
             Locks =
-                clearsFailures ? [.. situation.Locks.Where(held => !groups[held.Group].Has(subject))] : situation.Locks,
+                clearsFailures ? [.. situation.Locks.Where(placementLock => !groups[placementLock.Group].Has(subject))] : situation.Locks,
             FailedBefore = bans,
         };
     }
@@ -101,8 +101,8 @@ internal static class PlanSimulator
             // Applying the batch limit costs extra rounds, so stop applying it once half of the rounds are used.
             if (round < MaxRounds / 2) ApplyBatchLimit(situation, plan.Actions);
             if (plan.Actions.Count > 0) onPlanned(situation, plan);
-            var done = plan.Actions.ToArray();
-            foreach (var step in done)
+            var completedActions = plan.Actions.ToArray();
+            foreach (var step in completedActions)
             {
                 CompleteAction(situation.Table, step.Node, step.Resource, step.Action);
                 AssumePromotionScore(situation.Configuration, scores, step);
@@ -110,7 +110,7 @@ internal static class PlanSimulator
             }
 
             // TryAdvance marks the steps as done in the schedule. Orphans are not scheduled, so they need a new plan.
-            isOnSchedule = situation.Orphans.Count == 0 && plan.Scheduled?.TryAdvance(done) == true;
+            isOnSchedule = situation.Orphans.Count == 0 && plan.Scheduled?.TryAdvance(completedActions) == true;
             if (endedOrphans.Length > 0)
                 situation = situation with { Orphans = [.. situation.Orphans.Except(endedOrphans)] };
             yield return situation;
@@ -126,10 +126,10 @@ internal static class PlanSimulator
     private static Orphan[] PlanOrphanStops(in Situation situation, Plan plan)
     {
         if (situation.Orphans.Count == 0 || plan.Scheduled is null) return [];
-        var orphans = new OrphanStopPlanner(situation, plan);
-        orphans.RemoveStepsWaitingForOrphans();
-        orphans.BreakCycle();
-        return [.. orphans.GetDueOrphans()];
+        var orphanPlanner = new OrphanStopPlanner(situation, plan);
+        orphanPlanner.RemoveStepsWaitingForOrphans();
+        orphanPlanner.BreakCycle();
+        return [.. orphanPlanner.GetDueOrphans()];
     }
 
     /// <summary>
@@ -154,11 +154,11 @@ internal static class PlanSimulator
     /// Assumes a promotion score for an instance that was started or demoted, since only its agent knows the real one.
     /// It gets the score of the weakest promotable instance. A negative score, which is a refusal, is kept.
     /// </summary>
-    private static void AssumePromotionScore(ClusterConfiguration configuration, int?[,] scores, PlannedAction done)
+    private static void AssumePromotionScore(ClusterConfiguration configuration, int?[,] scores, PlannedAction completedAction)
     {
-        var resource = configuration.Resources[done.Resource];
-        var nodeIndex = done.Node.Index;
-        if (!resource.IsPromotable || done.Action is not (AgentAction.Start or AgentAction.Demote)) return;
+        var resource = configuration.Resources[completedAction.Resource];
+        var nodeIndex = completedAction.Node.Index;
+        if (!resource.IsPromotable || completedAction.Action is not (AgentAction.Start or AgentAction.Demote)) return;
         // The scores of this resource on all nodes and, for a unique clone, those of its sibling instances.
         var peerScores = from peer in configuration.Resources
             where peer.Index == resource.Index

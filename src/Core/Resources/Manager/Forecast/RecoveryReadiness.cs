@@ -31,7 +31,7 @@ internal sealed class RecoveryReadiness(ManagerView view)
     private bool _isSelfFencingUnready;
 
     // On the coordinator: the members that have reported in the view, and when to ask the others again.
-    private (ViewId View, NodeSet Reported, Instant AskAgainAt) _poll;
+    private (ViewId View, NodeSet Reported, Instant AskAgainAt) _reportCollection;
 
     /// <summary>A counter that grows with each change, so that a forecast can detect that it is outdated.</summary>
     public long Version { get; private set; }
@@ -84,7 +84,7 @@ internal sealed class RecoveryReadiness(ManagerView view)
             case ReadinessWanted wanted when view.IsFromCoordinator(input.From, wanted.View):
                 UpdateOwnReport(_ownReport with { View = wanted.View }, effects);
                 break;
-            case ReadinessReport report when view.IsReportFor(input.From, report.View):
+            case ReadinessReport report when view.IsReportToThisHead(input.From, report.View):
                 OnReport(input.From, report);
                 break;
         }
@@ -108,11 +108,11 @@ internal sealed class RecoveryReadiness(ManagerView view)
     /// </summary>
     public bool TryCollectReports(Instant now, Effects effects)
     {
-        if (_poll.View != view.Id) _poll = (view.Id, NodeSet.Empty, now);
-        var missing = view.Members - _poll.Reported;
+        if (_reportCollection.View != view.Id) _reportCollection = (view.Id, NodeSet.Empty, now);
+        var missing = view.Members - _reportCollection.Reported;
         if (missing.IsEmpty) return true;
-        if (now < _poll.AskAgainAt) return false;
-        _poll.AskAgainAt = now + view.Configuration.Timing.Token;
+        if (now < _reportCollection.AskAgainAt) return false;
+        _reportCollection.AskAgainAt = now + view.Configuration.Timing.Token;
         effects.Send(missing, new ReadinessWanted(view.Id));
         return false;
     }
@@ -169,7 +169,7 @@ internal sealed class RecoveryReadiness(ManagerView view)
 
     private void OnReport(NodeId from, ReadinessReport report)
     {
-        _poll.Reported += from;
+        _reportCollection.Reported += from;
         WithoutLease = report.LacksLease ? WithoutLease + from : WithoutLease - from;
         WithoutStorage = report.LacksStorage ? WithoutStorage + from : WithoutStorage - from;
         WithoutVote = report.LacksVote ? WithoutVote + from : WithoutVote - from;

@@ -74,7 +74,7 @@ internal sealed class SwitchoverValidator(
         if (situation.StateFreshness != StateFreshness.Current)
             return "the replicated state is not current; see 'ocf status'";
         var refusal = action == OperatorAction.ForcePromote ? WhyCannotForce(node) : WhyNotCandidate(node);
-        return refusal ?? WhyIneffective(node);
+        return refusal ?? WhyNodeWouldNotKeepRole(node);
     }
 
     /// <summary>Predicts what the cluster would do if the command made the node the primary.</summary>
@@ -84,26 +84,26 @@ internal sealed class SwitchoverValidator(
 
     /// <summary>Returns the loss of data that forcing the node would cause; empty unless it would be forced.</summary>
     public IEnumerable<Consequence> GetDataLoss(NodeId node) =>
-        PrimaryNodes.IsEmpty && Promotion is { } forced && forced.WhyRefused(node) is null
-            ? [new Consequence("data", forced.DescribeLoss(node), IsHarmful: true)]
+        PrimaryNodes.IsEmpty && Promotion is { } promotion && promotion.WhyRefused(node) is null
+            ? [new Consequence("data", promotion.DescribeLoss(node), IsHarmful: true)]
             : [];
 
     /// <summary>Returns the loss of the logical replication slots that the node lacks; empty if it has all.</summary>
-    public IEnumerable<Consequence> GetSlotLoss(NodeId node) => Copies?.State.GetMissingSlots(node) is [_, ..] lost
-        ? [new Consequence("data", $"lose {DatabaseCopyFormatter.FormatSlots(lost)}, whose consumers then miss changes",
+    public IEnumerable<Consequence> GetSlotLoss(NodeId node) => Copies?.State.GetMissingSlots(node) is [_, ..] lostSlots
+        ? [new Consequence("data", $"lose {DatabaseCopyFormatter.FormatSlots(lostSlots)}, whose consumers then miss changes",
             IsHarmful: true)]
         : [];
 
     private string? WhyCannotForce(NodeId node)
     {
-        if (Promotion is not { } forced)
+        if (Promotion is not { } promotion)
             return $"only a database with the agent {DatabaseSettings.Agent} can be forced";
         // Some stages of a procedure, such as a restore, hold back all elections, so no copy may be promoted.
         if (Copies is { State.Record.Procedure.HoldsElections: true, Procedure: { } procedure })
             return $"its {procedure.Name} is under way; see 'ocf status'";
         if (!PrimaryNodes.IsEmpty)
             return $"it has a primary on {NameOf(PrimaryNodes.Lowest)}; use 'ocf resource switchover'";
-        return forced.WhyRefused(node);
+        return promotion.WhyRefused(node);
     }
 
     private string? WhyNotCandidate(NodeId node)
@@ -130,16 +130,16 @@ internal sealed class SwitchoverValidator(
     /// Simulates the command, and returns why the node would not get or keep the promoted role; null if it would. A
     /// forced node only has to get the role, because a later handover to another node loses no further data.
     /// </summary>
-    private string? WhyIneffective(NodeId node)
+    private string? WhyNodeWouldNotKeepRole(NodeId node)
     {
         var after = Simulate(node).After;
         if (MoveValidator.WhyNotMoved(after, groupId, node, isAway: false) is { } why) return why;
         if (action == OperatorAction.ForcePromote || !after.Quorate) return null;
         // A finished switchover leaves no preferred node behind. So simulate again with the decisions from before the
         // command, and check that the node keeps the role.
-        var later = WithDatabaseState(
+        var afterSwitchover = WithDatabaseState(
             PlanSimulator.ApplyDecisions(decisions, after), state => GetStateAfterSwitchover(state, node));
-        if (DryRun.SimulateSituation(later).After.HomesOf(_group).Contains(node)) return null;
+        if (DryRun.SimulateSituation(afterSwitchover).After.HomesOf(_group).Contains(node)) return null;
         // Unsteady holds the nodes that resources avoid, for one of the reasons in the message.
         return situation.Unsteady.Contains(node)
             ? $"{NameOf(node)} is degraded, has a full disk, or was fenced repeatedly, so it would not keep the role"

@@ -58,33 +58,33 @@ internal sealed class TicketForecast(string ticket, Situation situation, Plan pl
         var isServing = !missingNow.Exists(IsEnabled);
         // If the site does not serve the ticket now, predict what would be missing if it held all arbitrated tickets.
         // All are assumed, because a resource may need two tickets.
-        var missing =
+        var predictedMissing =
             isServing ? missingNow : PredictMissing(situation, Cluster.ArbitratedTickets.Select(each => each.Id));
 
         // The resources of two tickets may also exclude each other, so try this ticket alone and use the better result.
-        if (!isServing && missing.Count > 0 && Cluster.ArbitratedTickets.Count > 1)
+        if (!isServing && predictedMissing.Count > 0 && Cluster.ArbitratedTickets.Count > 1)
         {
             var missingWithThisTicketOnly = PredictMissing(situation, [ticket]);
-            if (missingWithThisTicketOnly.Count < missing.Count) missing = missingWithThisTicketOnly;
+            if (missingWithThisTicketOnly.Count < predictedMissing.Count) predictedMissing = missingWithThisTicketOnly;
         }
 
         // While probes are pending, no resource is blamed and the ticket stays.
-        if (missing.Count > 0 && Array.Exists(plan.Obstacles, each => each.Kind == ObstacleKind.WaitsForProbe))
-            return new TicketUse(ticket, GetShortfall(missing), IsServing: isServing);
+        if (predictedMissing.Count > 0 && Array.Exists(plan.Obstacles, each => each.Kind == ObstacleKind.WaitsForProbe))
+            return new TicketUse(ticket, GetShortfall(predictedMissing), IsServing: isServing);
 
         // The ticket may move away only if this site holds it, does not serve it, and has not pinned it.
         var mayMove = !isServing && !IsPinned && situation.Tickets.Any(each => each.Id == ticket);
 
         // The prediction assumes that each start succeeds, so it may find every enabled resource running although one
         // keeps failing in reality. Add that resource to the shortfall.
-        if (!missing.Exists(IsEnabled) && keepsFailing && missingNow.Find(IsEnabled) is { } failing)
-            return new TicketUse(ticket, missing.Count + 1, failing.Resource.Id, MayMove: mayMove);
+        if (!predictedMissing.Exists(IsEnabled) && keepsFailing && missingNow.Find(IsEnabled) is { } failing)
+            return new TicketUse(ticket, predictedMissing.Count + 1, failing.Resource.Id, MayMove: mayMove);
 
-        var shortfall = GetShortfall(missing);
+        var shortfall = GetShortfall(predictedMissing);
         // The resource to name in the result: an enabled one if possible.
-        var blamed = missing.Find(IsEnabled) ?? missing.FirstOrDefault();
-        var shouldMove = mayMove && missing.Exists(IsEnabled) && FailsRegardlessOfCommands();
-        return new TicketUse(ticket, shortfall, blamed?.Resource.Id ?? "", isServing, shouldMove);
+        var resourceToName = predictedMissing.Find(IsEnabled) ?? predictedMissing.FirstOrDefault();
+        var shouldMove = mayMove && predictedMissing.Exists(IsEnabled) && FailsRegardlessOfCommands();
+        return new TicketUse(ticket, shortfall, resourceToName?.Resource.Id ?? "", isServing, shouldMove);
     }
 
     private static string GetResourceOrCloneId(TicketBinding binding) =>

@@ -59,7 +59,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
 
     // Whether the process may end without detaching: the coordinator has granted the leave, or the node leaves alone
     // and has stopped everything.
-    private bool _mayEndStopped;
+    private bool _mayExitWithoutDetaching;
 
     // Whether the coordinator has allowed the node to end with resources running.
     private bool _isDetachGranted;
@@ -183,17 +183,17 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         {
             case EverythingStopped:
                 Invariant.That(IsLeaving);
-                _mayEndStopped |= IsLeavingAlone;
+                _mayExitWithoutDetaching |= IsLeavingAlone;
                 break;
             case DepartGranted granted:
-                _mayEndStopped |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
+                _mayExitWithoutDetaching |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
                 break;
             case DetachGranted granted:
                 _isDetachGranted |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
                 break;
-            case ResourcesLeftRunning left:
+            case ResourcesLeftRunning leftRunning:
                 _awaitsProbes = false;
-                _leavesResourcesRunning = left.Instances is not null;
+                _leavesResourcesRunning = leftRunning.Instances is not null;
                 break;
             case StorageChanged changed:
                 _isStorageCut = changed.Access == StorageAccess.Cut;
@@ -219,10 +219,10 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
         Invariant.That(IsLeaving);
         if (HasLeft) return false;
         if (_lastReported != (IsDetaching, IsDetached)) SendReport(effects);
-        var mayEnd = _mayEndStopped || (IsDetached && (_isDetachGranted || IsLeavingAlone));
-        if (mustStay || !mayEnd) return false;
+        var mayExit = _mayExitWithoutDetaching || (IsDetached && (_isDetachGranted || IsLeavingAlone));
+        if (mustStay || !mayExit) return false;
         HasLeft = true;
-        var detaches = !_mayEndStopped;
+        var detaches = !_mayExitWithoutDetaching;
         effects.Raise(new LeftCluster
         {
             Detaches = detaches,
@@ -230,7 +230,7 @@ internal sealed class Departure(ManagerView view, OperatorDecisions decisions, A
             Restarts = Restarts,
             // EndsBoot says that nothing runs here any more. A node that is fenced from its storage may leave while
             // resources that use the storage have yet to stop.
-            EndsBoot = _mayEndStopped && (!_isStorageCut || _isStorageUnused),
+            EndsBoot = _mayExitWithoutDetaching && (!_isStorageCut || _isStorageUnused),
             AwaitsSpace = AwaitsSpace,
         });
         return true;

@@ -18,7 +18,7 @@ namespace Ocf.Resources;
 /// </list>
 /// </remarks>
 internal sealed class DepartureGrants(
-    ManagerView view, MemberReports reports, PendingActionTracker actions, LockedNodeEvictor locked)
+    ManagerView view, MemberReports reports, PendingActionTracker actions, LockedNodeEvictor lockedNodeEvictor)
 {
     /// <summary>
     /// How long to wait for a member that makes no progress. Its clients may delay its leave by 30 s.
@@ -33,16 +33,16 @@ internal sealed class DepartureGrants(
     private LeaveProgress _detached;
 
     // The members that were sent a QuorumEnding, and so will leave too.
-    private NodeSet _warned;
+    private NodeSet _warnedOfQuorumEnd;
 
     // Whether the timer for StuckTimeout has been set in this view.
-    private bool _isTimerSet;
+    private bool _isStuckTimerSet;
 
     // Whether StuckTimeout has expired in this view.
-    private bool _isOverdue;
+    private bool _hasStuckTimeoutExpired;
 
     /// <summary>Asks the members to leave that an operator has locked out of the cluster.</summary>
-    public LockedNodeEvictor Locked => locked;
+    public LockedNodeEvictor Locked => lockedNodeEvictor;
 
     /// <summary>Tracks the members that leave only because the quorum ends, and that restart at once.</summary>
     public ReturningNodeTracker Returning { get; } = new(view);
@@ -64,12 +64,12 @@ internal sealed class DepartureGrants(
     {
         _drained = default;
         _detached = default;
-        _warned = NodeSet.Empty;
+        _warnedOfQuorumEnd = NodeSet.Empty;
         AwaitedNodes = NodeSet.Empty;
-        _isTimerSet = false;
-        _isOverdue = false;
+        _isStuckTimerSet = false;
+        _hasStuckTimeoutExpired = false;
         _handover = new VoteHandover(view);
-        locked.Reset();
+        lockedNodeEvictor.Reset();
     }
 
     /// <summary>
@@ -80,9 +80,9 @@ internal sealed class DepartureGrants(
     {
         if (view.Current is null || !reports.AreComplete) return;
         Invariant.That(view.IsCoordinator);
-        foreach (var node in locked.PendingNodes)
+        foreach (var node in lockedNodeEvictor.PendingNodes)
             if (IsDrained(node))
-                locked.OnDrained(node, effects);
+                lockedNodeEvictor.OnDrained(node, effects);
         var drainCandidates = reports.Leaving - reports.Detaching - _drained.Detected;
         foreach (var node in drainCandidates)
         {
@@ -117,7 +117,7 @@ internal sealed class DepartureGrants(
                 _detached.Ready += due.Node;
                 break;
             case DeparturesOverdue overdue when overdue.View == view.Id:
-                _isOverdue = true;
+                _hasStuckTimeoutExpired = true;
                 break;
             case SiteClosed closed when closed.View == view.Id:
                 break; // The release of the tickets no longer holds up the last leave.
@@ -164,15 +164,15 @@ internal sealed class DepartureGrants(
         // be back before the last has gone. They would then lose quorum, and have to leave again before their watchdogs
         // reset them (scenario a-restart-of-most-watchdog-nodes-ends).
         var staying = (remaining - _drained.Detected) & view.Configuration.MemberNodes;
-        var voteRecipients = staying - reports.Leaving - _warned;
+        var voteRecipients = staying - reports.Leaving - _warnedOfQuorumEnd;
         if (_handover.MustDelayLeave(staying, voteRecipients, effects)) return true;
         var endsQuorum =
             view.LastQuorumDecision is { Quorate: true } && !view.Quorum.WouldHaveQuorum(view.Configuration, staying);
         if (endsQuorum)
         {
             // Keep the quorum until every member that leaves, or must leave with the quorum, is ready to go too.
-            WarnOfQuorumEnd(remaining - reports.Leaving - _warned, effects);
-            awaited = ((reports.Leaving | _warned) & remaining) - ReadyToGo;
+            WarnOfQuorumEnd(remaining - reports.Leaving - _warnedOfQuorumEnd, effects);
+            awaited = ((reports.Leaving | _warnedOfQuorumEnd) & remaining) - ReadyToGo;
             if (awaited.IsEmpty) return !MayEndQuorum(effects);
         }
 
@@ -193,7 +193,7 @@ internal sealed class DepartureGrants(
     private bool? MustWaitForReturn(NodeId node, NodeSet remaining, Effects effects)
     {
         var returning = Returning.Nodes;
-        var staying = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _warned - returning;
+        var staying = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _warnedOfQuorumEnd - returning;
         if (returning.IsEmpty || staying.IsEmpty) return null;
         var quorumDependsOnReturn = !HasQuorum(staying) && HasQuorum(staying | returning);
         if (!quorumDependsOnReturn) return null;
@@ -213,9 +213,9 @@ internal sealed class DepartureGrants(
     /// </summary>
     private bool TryWaitFor(NodeSet awaited, Effects effects)
     {
-        if (awaited.IsEmpty || (_isOverdue && !IsProgressing(awaited))) return false;
-        if (!_isTimerSet) effects.After(StuckTimeout, new DeparturesOverdue(view.Id));
-        _isTimerSet = true;
+        if (awaited.IsEmpty || (_hasStuckTimeoutExpired && !IsProgressing(awaited))) return false;
+        if (!_isStuckTimerSet) effects.After(StuckTimeout, new DeparturesOverdue(view.Id));
+        _isStuckTimerSet = true;
         AwaitedNodes |= awaited;
         return true;
     }
@@ -230,7 +230,7 @@ internal sealed class DepartureGrants(
         foreach (var node in staying)
         {
             if (view.Configuration.FindWatchdog(node) is not { IsPoisonPill: false }) continue;
-            _warned += node;
+            _warnedOfQuorumEnd += node;
             effects.Send(node, new QuorumEnding(view.Id));
         }
     }

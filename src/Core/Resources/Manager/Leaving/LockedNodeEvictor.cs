@@ -45,7 +45,7 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
     {
         Invariant.That(reports.AreComplete && PendingNodes.Contains(node));
         var remaining = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _askedToLeave - node;
-        if (!view.Quorum.WouldHaveQuorum(view.Configuration, remaining) || !decisions.TryConfirm(effects)) return;
+        if (!view.Quorum.WouldHaveQuorum(view.Configuration, remaining) || !decisions.TryEnsureCommitted(effects)) return;
         if (_rollCallReplies is not { } replied)
         {
             _rollCallReplies = NodeSet.Empty;
@@ -70,7 +70,7 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
         var before = _rollCallReplies;
         if (input.Event is RollCallOver over && over.Number == _rollCallNumber) _rollCallReplies = null;
         if (input.Event is MemberStays stays && stays.Number == _rollCallNumber
-            && view.IsReportFor(input.From, stays.View))
+            && view.IsReportToThisHead(input.From, stays.View))
             // If no roll call is open, the set is null and stays null.
             _rollCallReplies += input.From;
         return _rollCallReplies != before;

@@ -17,7 +17,7 @@ internal sealed class QuorumLossHandler(ManagerView view)
         + "and none is started or recovered",
         "start or reconnect the nodes of the other zones");
 
-    private bool _wasQuorate;
+    private bool _wasQuorateAtLastDecision;
 
     // Numbers the losses of quorum, so that the timer of an earlier one is ignored.
     private long _lossNumber;
@@ -36,12 +36,12 @@ internal sealed class QuorumLossHandler(ManagerView view)
         Invariant.That(view.Current is not null);
         // The quorum is not decided yet, so wait for the final decision.
         if (view.LastQuorumDecision is { IsPending: true }) return;
-        if (_wasQuorate && !view.IsQuorate && IsFencePolicyActive)
+        if (_wasQuorateAtLastDecision && !view.IsQuorate && IsFencePolicyActive)
         {
             _lossNumber++;
             effects.After(SelfFenceDelay, new SelfFenceDue(_lossNumber, Attempt: 0));
         }
-        _wasQuorate = view.IsQuorate;
+        _wasQuorateAtLastDecision = view.IsQuorate;
     }
 
     /// <summary>
@@ -51,7 +51,7 @@ internal sealed class QuorumLossHandler(ManagerView view)
     public void OnSelfFenceDue(SelfFenceDue due, Effects effects)
     {
         Invariant.That(due.Loss <= _lossNumber);
-        if (due.Loss != _lossNumber || _wasQuorate || !IsFencePolicyActive) return;
+        if (due.Loss != _lossNumber || _wasQuorateAtLastDecision || !IsFencePolicyActive) return;
         // Only levels that cut the power count. A watchdog needs no request: it resets a node without quorum by itself.
         var level = view.Configuration.LevelsOf(view.Self)
             .Where(each => each.Devices.All(device => device is { IsWatchdog: false, Cuts: FencingScope.Power }))

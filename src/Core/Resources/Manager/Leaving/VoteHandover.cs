@@ -15,7 +15,7 @@ internal sealed class VoteHandover(ManagerView view)
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
 
     // The members to which the last handover was requested; empty before the first.
-    private NodeSet _recipients;
+    private NodeSet _lastRecipients;
     private bool _isInProgress;
     private bool _isOverdue;
 
@@ -30,12 +30,12 @@ internal sealed class VoteHandover(ManagerView view)
         if (_isOverdue || view is not { LastQuorumDecision.Quorate: true, Quorum.Rules: { } rules }) return false;
         if (_isInProgress) return true;
         if (remaining.Contains(view.Members & view.Configuration.MemberNodes)) return false; // Only remote nodes leave.
-        if (recipients == _recipients) return false; // This handover has been tried already.
+        if (recipients == _lastRecipients) return false; // This handover has been tried already.
         var keepsQuorumWithoutHandover = rules.PredictNextRuling(remaining).Outcome == QuorumOutcome.Won;
         if (keepsQuorumWithoutHandover || !rules.CanHandOverTo(recipients)) return false;
-        var isFirstHandover = _recipients.IsEmpty; // One timeout covers all handovers of the view.
+        var isFirstHandover = _lastRecipients.IsEmpty; // One timeout covers all handovers of the view.
         if (isFirstHandover) effects.After(Timeout, new HandoverOverdue(view.Id));
-        _recipients = recipients;
+        _lastRecipients = recipients;
         effects.Raise(new HandoverWanted(view.Id, recipients));
         _isInProgress = true;
         return true;

@@ -257,9 +257,9 @@ public sealed partial record OperatorState(
 
             // The entry is about a member of a group, or about something deleted. A member has only an enabled state,
             // which is kept if it differs from the configured one.
-            var differs = configuration.FindResource(entry.Group) is >= 0 and var member
-                && configuration.Resources[member].Started != entry.IsWanted;
-            return new GroupOverride(entry.Group, differs ? entry.IsWanted : null);
+            var differsFromConfiguration = configuration.FindResource(entry.Group) is >= 0 and var memberIndex
+                && configuration.Resources[memberIndex].Started != entry.IsWanted;
+            return new GroupOverride(entry.Group, differsFromConfiguration ? entry.IsWanted : null);
         }
 
         bool IsConfigured(NodeId? node) => node is { } id && nodes.Contains(id);

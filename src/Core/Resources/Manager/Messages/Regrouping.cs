@@ -64,11 +64,11 @@ internal sealed partial record Regrouping(
         var renamed = RenameDetector.FindRenames(previous.Resources, next.Resources);
         // One element for each resource that still exists in the next configuration.
         var moves =
-            from old in previous.Groups
-            from member in old.Members
+            from previousGroup in previous.Groups
+            from member in previousGroup.Members
             let id = renamed.GetValueOrDefault(member.Id, member.Id)
             where next.FindResource(id) >= 0
-            select (OldGroup: old.Id, OldId: member.Id, NewId: id, NewGroup: next.Groups[next.FindGroupWith(id)].Id);
+            select (OldGroup: previousGroup.Id, OldId: member.Id, NewId: id, NewGroup: next.Groups[next.FindGroupWith(id)].Id);
         var heirs = new List<Heir>();
         foreach (var movesIntoGroup in moves.GroupBy(each => each.NewGroup))
         {

@@ -55,7 +55,7 @@ internal sealed class ClockComparison(ManagerView view)
     /// <summary>
     /// Forgets departed nodes and schedules a round. The delay lets the members install the view first.
     /// </summary>
-    public void OnView(Effects effects)
+    public void RestartRounds(Effects effects)
     {
         foreach (var node in _offsets.Keys.Where(each => !view.Members.Contains(each)).ToList()) _offsets.Remove(node);
         if (!_isEnabled) return;
@@ -79,7 +79,7 @@ internal sealed class ClockComparison(ManagerView view)
             case ClockReadDue due when due.View == view.Id:
                 OnClockRead(due, effects);
                 break;
-            case ClockReport report when view.IsReportFor(input.From, report.View) && report.Round == _round.Number:
+            case ClockReport report when view.IsReportToThisHead(input.From, report.View) && report.Round == _round.Number:
                 if (input.Now - _round.At <= MaxRoundTrip) RecordOffset(input.From, report.Date - _round.Date, effects);
                 break;
         }
@@ -88,7 +88,7 @@ internal sealed class ClockComparison(ManagerView view)
     private void OnClockComparisonWanted(Effects effects)
     {
         _isEnabled = true;
-        OnView(effects);
+        RestartRounds(effects);
     }
 
     private void OnClockRequest(ClockWanted request, Effects effects)

@@ -40,13 +40,13 @@ internal sealed class ConfinementTracker(ManagerView view)
     private NodeSet _membersNeedingCopy;
 
     /// <summary>The confined nodes. The head of the view trusts none until its set is known to be current.</summary>
-    public NodeSet Nodes => !view.IsHead || IsCurrent ? _confinedNodes : NodeSet.Empty;
+    public NodeSet Nodes => !view.IsHead || IsSetCurrent ? _confinedNodes : NodeSet.Empty;
 
     /// <summary>
     /// Whether all members have reported and none has a newer revision. Quorums intersect, so every revision under
     /// which a resource was started is known to some member.
     /// </summary>
-    private bool IsCurrent => _reportedMembers.Contains(view.Members) && _newestRevision <= Revision;
+    private bool IsSetCurrent => _reportedMembers.Contains(view.Members) && _newestRevision <= Revision;
 
     private ulong Revision => view.Configuration.Agreed.Number;
 
@@ -92,41 +92,41 @@ internal sealed class ConfinementTracker(ManagerView view)
         if (!view.IsHead && view.IsFromCoordinator(from, confined.View) && confined.Revision == Revision)
             _confinedNodes = confined.Nodes;
         // The rest runs on the head, for a member's report.
-        if (!view.IsReportFor(from, confined.View)) return false;
+        if (!view.IsReportToThisHead(from, confined.View)) return false;
         _reportedMembers += from;
         _newestRevision = Math.Max(_newestRevision, confined.Revision);
         if (confined.Nodes != _confinedNodes) _membersNeedingCopy += from;
-        return IsCurrent;
+        return IsSetCurrent;
     }
 
     /// <summary>On the coordinator: follows the reports, and keeps the members' copies up to date.</summary>
     public void Update(MemberReports reports, Effects effects)
     {
-        if (!IsCurrent || !IsInUse || !reports.AreComplete) return;
+        if (!IsSetCurrent || !IsInUse || !reports.AreComplete) return;
         var zones = ZoneQuorum.GetOrCreate(view.Configuration);
         var table = reports.Table;
         var notProvenConfined = NodeSet.Empty;
         var runningForeignResources = NodeSet.Empty;
         foreach (var group in zones.ScopedGroups)
-        foreach (var member in group.Members)
+        foreach (var resource in group.Members)
         {
-            var outside = view.Members - zones.NodesIn(group.QuorumScope);
-            var notStopped = outside - table.In(member.Index, ResourceState.Stopped);
+            var membersOutsideZone = view.Members - zones.NodesIn(group.QuorumScope);
+            var notStopped = membersOutsideZone - table.In(resource.Index, ResourceState.Stopped);
             notProvenConfined |= notStopped;
-            runningForeignResources |= notStopped - table.In(member.Index, ResourceState.Unknown);
+            runningForeignResources |= notStopped - table.In(resource.Index, ResourceState.Unknown);
         }
 
         // A member becomes confined once all resources of other zones are stopped on it. It stays confined until such a
         // resource is seen active there. A resource in the state Unknown neither proves nor disproves confinement.
-        var nodes = (_confinedNodes - runningForeignResources) | (view.Members - notProvenConfined);
+        var confinedNodes = (_confinedNodes - runningForeignResources) | (view.Members - notProvenConfined);
         // A changed set goes to all members, and an unchanged one only to those whose copy may differ.
-        var receivers = (nodes == _confinedNodes ? _membersNeedingCopy : view.Members) - view.Self;
-        _confinedNodes = nodes;
+        var receivers = (confinedNodes == _confinedNodes ? _membersNeedingCopy : view.Members) - view.Self;
+        _confinedNodes = confinedNodes;
         _membersNeedingCopy = NodeSet.Empty;
-        if (!receivers.IsEmpty) effects.Send(receivers, new ConfinedNodes(view.Id, Revision, nodes));
+        if (!receivers.IsEmpty) effects.Send(receivers, new ConfinedNodes(view.Id, Revision, confinedNodes));
     }
 
     private static IEnumerable<(string Resource, NodeSet Nodes)> ListScopes(ClusterConfiguration cluster) =>
         ZoneQuorum.GetOrCreate(cluster).ScopedGroups.SelectMany(group => group.Members.Select(
-            member => (member.Id, ZoneQuorum.GetOrCreate(cluster).NodesIn(group.QuorumScope))));
+            resource => (resource.Id, ZoneQuorum.GetOrCreate(cluster).NodesIn(group.QuorumScope))));
 }

@@ -12,14 +12,14 @@ namespace Ocf.Resources;
 /// <see cref="ServerPlace"/> is a major version with the paths of its programs and data. The record's <c>Former</c> is
 /// saved from before the last upgrade, and is not null while that upgrade can be undone.
 /// </remarks>
-/// <param name="stateOn">Returns the state of the instance on a member; unknown if the member has not reported.</param>
+/// <param name="getInstanceState">Returns the state of the instance on a member; unknown if the member has not reported.</param>
 /// <param name="isCurrent">
 /// Whether this node's state is up to date. If not, another primary may have been elected, so no standby counts as
 /// streaming.
 /// </param>
 internal sealed class DatabaseCopies(
     ClusterConfiguration cluster, Resource resource, DatabaseState state, NodeSet members,
-    Func<NodeId, ResourceState> stateOn, bool isCurrent)
+    Func<NodeId, ResourceState> getInstanceState, bool isCurrent)
 {
     public DatabaseSettings Settings { get; } = DatabaseSettings.FromResource(resource);
 
@@ -31,12 +31,12 @@ internal sealed class DatabaseCopies(
     public NodeSet Nodes => Settings.GetAllowedNodes(cluster);
 
     /// <summary>The members on which the instance runs, and whose copies would therefore answer an election.</summary>
-    public NodeSet RunningNodes => (members & Nodes).Where(node => stateOn(node) is
+    public NodeSet RunningNodes => (members & Nodes).Where(node => getInstanceState(node) is
         ResourceState.Started or ResourceState.Promoting or ResourceState.Promoted or ResourceState.Demoting);
 
-    public NodeSet StartingNodes => (members & Nodes).Where(node => stateOn(node) == ResourceState.Starting);
+    public NodeSet StartingNodes => (members & Nodes).Where(node => getInstanceState(node) == ResourceState.Starting);
 
-    public NodeSet PromotingNodes => RunningNodes.Where(node => stateOn(node) == ResourceState.Promoting);
+    public NodeSet PromotingNodes => RunningNodes.Where(node => getInstanceState(node) == ResourceState.Promoting);
 
     /// <summary>The nodes for which the current stage of the procedure waits.</summary>
     public NodeSet AwaitedNodes => ProcedureRules.GetAwaitedNodes(state, Nodes, members) & cluster.AllNodes;
@@ -46,10 +46,10 @@ internal sealed class DatabaseCopies(
     {
         get
         {
-            if (state.Record.Procedure is not { } last) return null;
+            if (state.Record.Procedure is not { } procedure) return null;
             return new(
-                last.Id, last.Goal, last.Stage, AwaitedNodes.Select(cluster.NameOf), last.IsCheckOnly, last.Failure,
-                state.Record.Restored is { } restored && restored.Procedure.Id == last.Id ? restored.Result : null);
+                procedure.Id, procedure.Goal, procedure.Stage, AwaitedNodes.Select(cluster.NameOf), procedure.IsCheckOnly, procedure.Failure,
+                state.Record.Restored is { } restored && restored.Procedure.Id == procedure.Id ? restored.Result : null);
         }
     }
 
@@ -71,13 +71,13 @@ internal sealed class DatabaseCopies(
     public ServerPlace? StrandedDataPlace => state.Record switch
     {
         // An upgrade has failed, so the data is still where it was before.
-        { Former: null, Procedure: { Stage: DatabaseStage.Failed, From: { } from } } => PlaceIfNewerVersionRuns(from),
+        { Former: null, Procedure: { Stage: DatabaseStage.Failed, From: { } originalPlace } } => PlaceIfNewerVersionRuns(originalPlace),
         // An undo has reached the stage Following, Done or Failed, and no upgrade is left to undo, so the data is at
         // the undo's destination.
         {
             Former: null,
-            Procedure: { Stage: >= DatabaseStage.Following, Goal: { Task: DatabaseTask.Undo, Place: { } to } },
-        } => PlaceIfNewerVersionRuns(to),
+            Procedure: { Stage: >= DatabaseStage.Following, Goal: { Task: DatabaseTask.Undo, Place: { } destination } },
+        } => PlaceIfNewerVersionRuns(destination),
         _ => null,
     };
 
@@ -88,7 +88,7 @@ internal sealed class DatabaseCopies(
         {
             if (!isCurrent || state.ServingPrimary is not { Node: var node } report) return null;
             if (!members.Contains(node)) return null;
-            return stateOn(node) is ResourceState.Promoted or ResourceState.Unknown ? report.Copy : null;
+            return getInstanceState(node) is ResourceState.Promoted or ResourceState.Unknown ? report.Copy : null;
         }
     }
 
@@ -100,10 +100,10 @@ internal sealed class DatabaseCopies(
             ? Create(resource, situation, node => situation.Table[node, resource.Index].State)
             : null;
 
-    public static DatabaseCopies Create(Resource resource, Situation situation, Func<NodeId, ResourceState> stateOn) =>
+    public static DatabaseCopies Create(Resource resource, Situation situation, Func<NodeId, ResourceState> getInstanceState) =>
         new(
             situation.Configuration, resource, situation.Databases?[resource.Index] ?? DatabaseState.CreateEmpty(0),
-            situation.Members, stateOn,
+            situation.Members, getInstanceState,
             situation is { Quorate: true, IsStale: false });
 
     public DatabaseSummary Summarize() => new(
@@ -161,7 +161,7 @@ internal sealed class DatabaseCopies(
     private ServerPlace? PlaceIfNewerVersionRuns(ServerPlace place) =>
         RunningNodes.Where(node => GetReportedCopy(node).Version > place.Version).IsEmpty ? null : place;
 
-    private CopyPhase GetPhase(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : stateOn(node) switch
+    private CopyPhase GetPhase(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : getInstanceState(node) switch
     {
         // The agent's report says that the server is down, but the instance still counts as promoted. That happens
         // under maintenance, where no monitor runs.

@@ -33,7 +33,7 @@ internal sealed class DiskShortageTracker(ClusterConfiguration configuration, Di
 
     // Whether the node attributes have been up to date at least once. Until then this node is only catching up on past
     // changes, so they take effect without the settling time.
-    private bool _wereAttributesCurrent = previous?._wereAttributesCurrent ?? false;
+    private bool _hasCaughtUp = previous?._hasCaughtUp ?? false;
 
     // Whether Full has changed since the timer was last set.
     private bool _hasFullSetChanged;
@@ -73,8 +73,8 @@ internal sealed class DiskShortageTracker(ClusterConfiguration configuration, Di
 
         _hasFullSetChanged |= Full != before;
         // After the catch-up, Avoided changes only when the settling time ends (OnSettled).
-        if (_wereAttributesCurrent) return false;
-        _wereAttributesCurrent = changed.IsCurrent;
+        if (_hasCaughtUp) return false;
+        _hasCaughtUp = changed.IsCurrent;
         return UpdateAvoided();
     }
 

@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class FailureBans(ClusterConfiguration configuration)
 {
-    private readonly NodeSet[] _bans = new NodeSet[configuration.Resources.Count];
+    private readonly NodeSet[] _workingBans = new NodeSet[configuration.Resources.Count];
 
     /// <summary>The banned nodes, indexed by resource. Each change creates a new list.</summary>
     public IReadOnlyList<NodeSet> Bans { get; private set; } = new NodeSet[configuration.Resources.Count];
@@ -19,7 +19,7 @@ internal sealed class FailureBans(ClusterConfiguration configuration)
     /// <summary>Updates the bans from the failure attributes. Returns true if the bans have changed.</summary>
     public bool Apply(AttributesChanged changed)
     {
-        if (changed.IsWhole) Array.Clear(_bans); // The list has all attributes, and not only the changes.
+        if (changed.IsWhole) Array.Clear(_workingBans); // The list has all attributes, and not only the changes.
         foreach (var (name, value) in changed.Changes)
         {
             if (FailureMemory.FindResourceId(name) is not { } id || configuration.FindNode(name.Owner) is not { } node)
@@ -31,11 +31,11 @@ internal sealed class FailureBans(ClusterConfiguration configuration)
             var failures = FailureMemory.ParseAttribute(configuration.Resources[resource], value, out _);
             var isBanned = failures is not null
                 && (failures.Ban != ResourceBan.None || (threshold > 0 && failures.FailCount >= threshold));
-            _bans[resource] = isBanned ? _bans[resource] + node : _bans[resource] - node;
+            _workingBans[resource] = isBanned ? _workingBans[resource] + node : _workingBans[resource] - node;
         }
 
-        if (_bans.SequenceEqual(Bans)) return false;
-        Bans = [.. _bans];
+        if (_workingBans.SequenceEqual(Bans)) return false;
+        Bans = [.. _workingBans];
         return true;
     }
 }

@@ -43,7 +43,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     private bool _isLongGraceOver;
 
     // Whether the long grace period has been lengthened because a member has bad links.
-    private bool _waitsForBadLinks;
+    private bool _isExtendedForBadLinks;
 
     // The end of the latest extension of the long grace period.
     private Instant _graceDeadline;
@@ -108,9 +108,9 @@ internal sealed class FencingGracePeriod(ManagerView view)
         // A node with a slow disk is left out of the view at first. To rejoin, it must write its promise for the next
         // view to that disk, so it gets more time.
         var hasAbsentSlowDisk = _connectivity?.SlowDisks.Overlaps(_heard - newView.Nodes) == true;
-        _waitsForBadLinks = HasMemberWithBadLinks();
+        _isExtendedForBadLinks = HasMemberWithBadLinks();
         var factorWithGoodLinks = hasAbsentSlowDisk ? SlowDiskGraceFactor : 1;
-        var factor = _waitsForBadLinks ? BadLinksGraceFactor : factorWithGoodLinks;
+        var factor = _isExtendedForBadLinks ? BadLinksGraceFactor : factorWithGoodLinks;
         var timeout = factor * timing.Patience;
         effects.After(timeout, new ViewLasted(newView.Id, IsPatienceOver: true));
         Invariant.That(!GraceExpired.Overlaps(newView.Nodes));
@@ -146,7 +146,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
     /// Once the other node of a two-node cluster is off, gives its remote nodes time to attach to the survivor.
     /// <paramref name="standings"/> is what fencing knows about the absent nodes.
     /// </summary>
-    public void OnStandings(Instant now, Standings standings, Effects effects)
+    public void OnFencingStateChanged(Instant now, Standings standings, Effects effects)
     {
         var cluster = view.Configuration;
         var wasPeerOff = _isPeerOff;
@@ -175,7 +175,7 @@ internal sealed class FencingGracePeriod(ManagerView view)
             case AgreementHeldUp:
                 return OnAgreementHeldUp(input.Now, effects);
             case ViewLasted lasted:
-                return OnViewLasted(input.Now, lasted, effects);
+                return OnGraceTimer(input.Now, lasted, effects);
             case RestartsAwaited awaited:
                 return OnRestartsAwaited(awaited);
             case NodesDismissed dismissed:
@@ -243,15 +243,15 @@ internal sealed class FencingGracePeriod(ManagerView view)
     }
 
     /// <summary>Handles the end of a grace period. Returns true if that ends <see cref="IsRegrouping"/>.</summary>
-    private bool OnViewLasted(Instant now, ViewLasted lasted, Effects effects)
+    private bool OnGraceTimer(Instant now, ViewLasted lasted, Effects effects)
     {
         Invariant.That(lasted.View.CompareTo(view.Id) <= 0);
         if (lasted.View != view.Current?.Id) return false;
         _isShortGraceOver = true;
-        if (lasted.IsPatienceOver && !_waitsForBadLinks && HasMemberWithBadLinks())
+        if (lasted.IsPatienceOver && !_isExtendedForBadLinks && HasMemberWithBadLinks())
         {
             // The bad links were detected after the view began, so extend the timeout now by the remaining periods.
-            _waitsForBadLinks = true;
+            _isExtendedForBadLinks = true;
             effects.After((BadLinksGraceFactor - 1) * view.Configuration.Timing.Patience, lasted);
             return false;
         }

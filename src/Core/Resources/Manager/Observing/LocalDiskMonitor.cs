@@ -56,13 +56,13 @@ internal sealed class LocalDiskMonitor
     /// prevents, so the last nodes that can serve stay (scenario
     /// <c>the-last-node-that-can-serve-stays-without-its-reserve</c>).
     /// </summary>
-    public static bool CanOthersServe(ManagerView view, NodeSet full, NodeSet standby)
+    public static bool CanOthersServe(ManagerView view, NodeSet nodesWithFullDisk, NodeSet nodesInStandby)
     {
         // Rely on a peer with a full disk only if its index is lower than this node's. Otherwise two nodes with full
         // disks could rely on each other, and both leave.
-        var fullWithHigherIndex = full - NodeSet.FirstNodes(view.Self.Index);
+        var fullWithHigherIndex = nodesWithFullDisk - NodeSet.FirstNodes(view.Self.Index);
         var remaining = view.Members - view.Self - fullWithHigherIndex;
-        return view.IsQuorate && !standby.Contains(remaining)
+        return view.IsQuorate && !nodesInStandby.Contains(remaining)
             && view.Quorum.WouldHaveQuorumAfterLeave(view.Configuration, remaining & view.Configuration.MemberNodes);
     }
 

@@ -36,7 +36,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public QuorumForecast Quorum { get; private set; }
 
     /// <summary>What fencing knows about the nodes outside the view, such as which of them are off.</summary>
-    public AbsentNodeTracker Standings { get; } = new();
+    public AbsentNodeTracker AbsentNodes { get; } = new();
 
     public ClusterConfiguration Configuration => configuration;
 
@@ -70,7 +70,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Invariant.That(!isNewView || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
         LastQuorumDecision = decided;
         Current = decided.View;
-        Standings.OnView(Current);
+        AbsentNodes.OnView(Current);
         if (isNewView)
         {
             // On the head, no member counts as reaching the witness until a WitnessReached event says so. The other
@@ -88,7 +88,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// <summary>
     /// Updates the quorum forecast from a new electorate or witness contact. Returns true if it has changed.
     /// </summary>
-    public bool TryUpdateQuorum(Event @event)
+    public bool UpdateQuorumForecast(Event @event)
     {
         var before = Quorum;
         if (@event is ElectorateEstablished established && established.View == Id)
@@ -130,7 +130,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// Whether a message was sent by a member in the view that this node heads. A message from an older view is
     /// obsolete, and one from a newer view will be sent again.
     /// </summary>
-    public bool IsReportFor(NodeId from, ViewId view) => IsHead && IsFromMember(from, view);
+    public bool IsReportToThisHead(NodeId from, ViewId view) => IsHead && IsFromMember(from, view);
 
     /// <summary>Whether the view was formed with a vote configuration that is still valid.</summary>
     private bool HasValidVotes(View view) =>

@@ -19,8 +19,8 @@ internal sealed class MemberReports(ManagerView view)
     private ResourceTable? _table;
 
     // The members whose resource report is complete, and those whose MemberReport has arrived, in this view.
-    private NodeSet _resourcesReported;
-    private NodeSet _membersReported;
+    private NodeSet _nodesWithResourceReport;
+    private NodeSet _nodesWithMemberReport;
 
     // The union of MemberReport.Remembered over all reports received. See the property Remembered.
     private NodeSet _remembered;
@@ -28,7 +28,7 @@ internal sealed class MemberReports(ManagerView view)
     // After a change of the configuration, the coordinator revokes the actions that it has sent. UpTo is the id of the
     // last revoked action, and Nodes holds the members that have yet to confirm the revocation. Such a member may still
     // begin a revoked action, which its report would not show.
-    private (NodeSet Nodes, long UpTo) _revoking;
+    private (NodeSet Nodes, long UpTo) _pendingRevocation;
 
     /// <summary>
     /// The state of each resource on each node. Created lazily, because most incarnations never get a report.
@@ -69,7 +69,7 @@ internal sealed class MemberReports(ManagerView view)
     public NodeSet Detached { get; private set; }
 
     /// <summary>Members that have sent both reports in this view: the resource report and the member report.</summary>
-    public NodeSet Reported => _resourcesReported & _membersReported;
+    public NodeSet Reported => _nodesWithResourceReport & _nodesWithMemberReport;
 
     /// <summary>Whether every member of the current view has reported in full.</summary>
     public bool AreComplete => view.Current is not null && Reported.Contains(view.Members);
@@ -82,12 +82,12 @@ internal sealed class MemberReports(ManagerView view)
         IsShuttingDown = false;
         Orphans.Clear();
         Array.Clear(_reportedResourceCounts);
-        _resourcesReported = NodeSet.Empty;
-        _membersReported = NodeSet.Empty;
+        _nodesWithResourceReport = NodeSet.Empty;
+        _nodesWithMemberReport = NodeSet.Empty;
         Leaving = NodeSet.Empty;
         Detaching = NodeSet.Empty;
         Detached = NodeSet.Empty;
-        _revoking = default;
+        _pendingRevocation = default;
         Invariant.That(!AreComplete);
     }
 
@@ -98,18 +98,18 @@ internal sealed class MemberReports(ManagerView view)
         Seen &= view.Configuration.AllNodes;
         view.Configuration.AllNodes.MakeRoomIn(ref _reportedResourceCounts);
         Array.Clear(_reportedResourceCounts);
-        _resourcesReported = NodeSet.Empty;
+        _nodesWithResourceReport = NodeSet.Empty;
     }
 
     /// <summary>
     /// Begins to revoke the actions up to that id. Any member that has reported its resources may have been sent one,
     /// so its further reports are ignored until it has confirmed the revocation.
     /// </summary>
-    public void BeginRevocation(long lastActionId) => _revoking = (_revoking.Nodes | _resourcesReported, lastActionId);
+    public void BeginRevocation(long lastActionId) => _pendingRevocation = (_pendingRevocation.Nodes | _nodesWithResourceReport, lastActionId);
 
     public void OnRevoked(NodeId from, ActionsRevoked revoked)
     {
-        if (view.IsReportFor(from, revoked.View) && revoked.UpTo >= _revoking.UpTo) _revoking.Nodes -= from;
+        if (view.IsReportToThisHead(from, revoked.View) && revoked.UpTo >= _pendingRevocation.UpTo) _pendingRevocation.Nodes -= from;
     }
 
     /// <summary>Whether this part of a report follows the previous part, and may be accepted.</summary>
@@ -119,7 +119,7 @@ internal sealed class MemberReports(ManagerView view)
         var isInSequence = report.First == 0 || report.First == _reportedResourceCounts[from.Index];
         return isInSequence
             && view.IsCompatibleWith(report)
-            && !_revoking.Nodes.Contains(from)
+            && !_pendingRevocation.Nodes.Contains(from)
             && Orphans.HasListFor(from, report)
             && report.First + report.Statuses.Count <= view.Configuration.Resources.Count;
     }
@@ -141,7 +141,7 @@ internal sealed class MemberReports(ManagerView view)
         Invariant.That(_reportedResourceCounts[from.Index] <= view.Configuration.Resources.Count);
         if (_reportedResourceCounts[from.Index] < view.Configuration.Resources.Count) return false;
         Orphans.ApplyListFor(from, report);
-        _resourcesReported += from;
+        _nodesWithResourceReport += from;
         return true;
     }
 
@@ -156,13 +156,13 @@ internal sealed class MemberReports(ManagerView view)
         IsShuttingDown |= report.StopsCluster;
         Detaching = report.IsDetaching ? Detaching + from : Detaching - from;
         Detached = report.IsDetached ? Detached + from : Detached - from;
-        _membersReported += from;
+        _nodesWithMemberReport += from;
     }
 
     /// <summary>
     /// Whether the member's full report has arrived. Until then, an update about a single resource is only a fragment.
     /// </summary>
-    public bool HasAllResourcesOf(NodeId node) => _resourcesReported.Contains(node);
+    public bool HasAllResourcesOf(NodeId node) => _nodesWithResourceReport.Contains(node);
 
     /// <summary>
     /// Requests the reports that are missing. A member that installed the view first has reported before the
@@ -170,11 +170,11 @@ internal sealed class MemberReports(ManagerView view)
     /// </summary>
     public void RequestMissingReports(View currentView, Effects effects)
     {
-        var nodes = currentView.Nodes - Reported;
-        Invariant.That(nodes.Contains(_revoking.Nodes));
-        if (!_revoking.Nodes.IsEmpty && !view.IsOutdated)
-            effects.Send(_revoking.Nodes, new RevokeActions(currentView.Id, _revoking.UpTo));
-        effects.Send(nodes, new NodeReportWanted(currentView.Id));
-        effects.Send(nodes, new MemberReportWanted(currentView.Id));
+        var unreported = currentView.Nodes - Reported;
+        Invariant.That(unreported.Contains(_pendingRevocation.Nodes));
+        if (!_pendingRevocation.Nodes.IsEmpty && !view.IsOutdated)
+            effects.Send(_pendingRevocation.Nodes, new RevokeActions(currentView.Id, _pendingRevocation.UpTo));
+        effects.Send(unreported, new NodeReportWanted(currentView.Id));
+        effects.Send(unreported, new MemberReportWanted(currentView.Id));
     }
 }

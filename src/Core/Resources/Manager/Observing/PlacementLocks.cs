@@ -133,11 +133,11 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         if (configuration.FindGroup(id) is not (>= 0 and var index)) return null;
         var group = configuration.Groups[index];
         var node = configuration.FindNode(value);
-        var isConfigured = value == NoNode
+        var isLockKindEnabled = value == NoNode
             ? group.MultipleActive == MultipleActivePolicy.StopOnly
             : node is not null && configuration.Properties.ShutdownLock;
         // Clones are never locked.
-        return isConfigured && group.CloneOptions is null ? new PlacementLock(index, node) : null;
+        return isLockKindEnabled && group.CloneOptions is null ? new PlacementLock(index, node) : null;
     }
 
     /// <summary>Submits a change of a group's lock, unless one is pending. A null value removes the lock.</summary>
@@ -149,8 +149,8 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
             entry = new Entry();
             Entries.Add(group, entry);
         }
-        if (entry.IsChanging) return;
-        entry.IsChanging = true;
+        if (entry.HasPendingChange) return;
+        entry.HasPendingChange = true;
         var key = new AttributeName(Scope, group, "node").Key;
         var action = value is null
             ? new StateAction(StateActionKind.Remove, key)
@@ -169,6 +169,6 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
         public bool IsExpired { get; set; }
 
         /// <summary>Whether this node has submitted a change of the entry that has yet to be applied.</summary>
-        public bool IsChanging { get; set; }
+        public bool HasPendingChange { get; set; }
     }
 }

@@ -27,7 +27,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     private readonly SortedDictionary<string, PromotionBan> _bans = new(StringComparer.Ordinal);
 
     // By resource and node: the transient and permanent score attributes, and the data status that pgsql sets.
-    private (int? Transient, int? Permanent, string? Status)[,]? _reported;
+    private (int? Transient, int? Permanent, string? Status)[,]? _attributes;
 
     /// <summary>
     /// The scores by resource and node. An element is null if it has no score, and the array is null until the first
@@ -61,7 +61,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         if (changed.IsWhole)
         {
             if (All is not null) Array.Clear(All);
-            _reported = null;
+            _attributes = null;
             Electable = [];
             _bans.Clear();
         }
@@ -110,13 +110,13 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     {
         if (ParseResourceId(name) is not { } id || configuration.FindNode(name.Owner) is not { } node) return false;
         if (configuration.FindResource(id) is not (>= 0 and var resource)) return false;
-        _reported ??= new (int?, int?, string?)[configuration.Resources.Count, configuration.Nodes.Count];
-        ref var reported = ref _reported[resource, node.Index];
+        _attributes ??= new (int?, int?, string?)[configuration.Resources.Count, configuration.Nodes.Count];
+        ref var attributes = ref _attributes[resource, node.Index];
         // PromotedResource is the resource that a score attribute is for. The name of a data status has none.
         var isScore = name.PromotedResource == id;
-        if (!isScore) reported.Status = value;
-        else if (name.Scope == AttributeName.Transient) reported.Transient = value is null ? null : Score.Parse(value);
-        else reported.Permanent = value is null ? null : Score.Parse(value);
+        if (!isScore) attributes.Status = value;
+        else if (name.Scope == AttributeName.Transient) attributes.Transient = value is null ? null : Score.Parse(value);
+        else attributes.Permanent = value is null ? null : Score.Parse(value);
         // A score affects only its own node. A data status may also affect the nodes without a status (see IsOutdated).
         foreach (var each in isScore ? NodeSet.Of(node) : configuration.AllNodes)
             RecomputeScore(resource, each);
@@ -126,12 +126,12 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     /// <summary>Recomputes one instance's score and electability from its attributes and the bans.</summary>
     private void RecomputeScore(int resource, NodeId node)
     {
-        var reported = _reported?[resource, node.Index] ?? default;
-        var isOutdated = IsOutdated(configuration.Resources[resource], reported.Status);
-        var score = isOutdated ? Score.MinusInfinity : reported.Transient ?? reported.Permanent;
+        var attributes = _attributes?[resource, node.Index] ?? default;
+        var isOutdated = IsOutdated(configuration.Resources[resource], attributes.Status);
+        var score = isOutdated ? Score.MinusInfinity : attributes.Transient ?? attributes.Permanent;
         Invariant.That(score is null or (>= Score.MinusInfinity and <= Score.Infinity));
         // A standby that is streaming may be elected, unless it is outdated or a ban covers it.
-        var isElectable = (reported.Status is "STREAMING|SYNC" or "STREAMING|ASYNC") && !isOutdated;
+        var isElectable = (attributes.Status is "STREAMING|SYNC" or "STREAMING|ASYNC") && !isOutdated;
         foreach (var ban in _bans.Values)
         {
             var bannedGroup = configuration.Groups[configuration.FindGroup(ban.Group)];
@@ -177,7 +177,7 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
     private bool HasAnyNodeConnectedStatus(Resource resource)
     {
         var nodesWithStatus = configuration.AllNodes
-            .Where(node => _reported?[resource.Index, node.Index].Status is not (null or "" or "DISCONNECT"));
+            .Where(node => _attributes?[resource.Index, node.Index].Status is not (null or "" or "DISCONNECT"));
         return !nodesWithStatus.IsEmpty;
     }
 }

@@ -53,7 +53,7 @@ internal sealed class ReportedOrphans
     }
 
     /// <summary>Records that a stop has been sent for the orphan, which is what <c>IsOrdered</c> means.</summary>
-    public void MarkStopSent(Orphan orphan) => _orphans[(orphan.Id, orphan.Node)] = orphan with { IsOrdered = true };
+    public void MarkStopSent(Orphan orphan) => _orphans[(orphan.Id, orphan.Node)] = orphan with { IsActionSent = true };
 
     /// <summary>
     /// Forgets which stops were sent, so that the next plan repeats those that have not been answered.
@@ -61,7 +61,7 @@ internal sealed class ReportedOrphans
     public void ForgetSentStops()
     {
         // Applying the last status again creates a new Orphan, whose IsOrdered is false.
-        foreach (var orphan in All.Where(each => each.IsOrdered).ToArray()) ApplyStatuses(orphan.Node, [orphan.Status]);
+        foreach (var orphan in All.Where(each => each.IsActionSent).ToArray()) ApplyStatuses(orphan.Node, [orphan.Status]);
     }
 
     /// <summary>Records the statuses that a node has reported. An orphan that has stopped is removed.</summary>

@@ -38,7 +38,7 @@ internal sealed class StateCurrencyTracker(ManagerView view)
 
     // True if this partition has no quorum, or is one node of a two-node cluster without fencing. Such a partition may
     // be allowed to act, but it has no majority, so the replicated log has no leader.
-    private bool _actsAlone;
+    private bool _lacksMajority;
 
     // Whether this node may lack committed changes, by the latest StateBehind event.
     private bool _isBehind;
@@ -59,10 +59,10 @@ internal sealed class StateCurrencyTracker(ManagerView view)
     {
         var cluster = view.Configuration;
         // Quorum.Rules is null if the view has no electorate.
-        var isUnfencedHalf =
+        var isAloneInPairWithoutFencing =
             PairRules.IsHalfOfPair(cluster, view.Members) && !cluster.Properties.FencingEnabled
                 && view.Quorum.Rules is null;
-        _actsAlone = !decided.Quorate || isUnfencedHalf;
+        _lacksMajority = !decided.Quorate || isAloneInPairWithoutFencing;
         // Only the coordinator waits for the state. It starts the timeout once in each view.
         if (!view.IsCoordinator || _timerStartedInView == view.Id || decided.View.Level < FeatureLevel.ReplicatedState)
             return;
@@ -88,7 +88,7 @@ internal sealed class StateCurrencyTracker(ManagerView view)
         // Two kinds of node settle for a copy that was current at some time. A member that does not head the view only
         // displays the plan. And a partition that acts alone never gets a log leader, so it could never catch up; the
         // administrator who allowed it to act prefers the last copy of the state to an outage.
-        if (!view.IsHead || _actsAlone) return wasCurrent ? StateFreshness.Current : StateFreshness.Stale;
+        if (!view.IsHead || _lacksMajority) return wasCurrent ? StateFreshness.Current : StateFreshness.Stale;
         var isOverdue = _timedOutInView == view.Id;
         if (_lastCurrentNotice?.View != view.Id)
         {

@@ -12,15 +12,15 @@ internal sealed class DependentRestarts(MandatoryOrders orders, ILookup<int, Ins
     public bool RequireDependentStops()
     {
         var hasChanged = false;
-        foreach (var need in orders.All)
+        foreach (var requirement in orders.All)
         {
             // A user must end with one instance of its provider only if no other instance can serve the user: the order
             // applies within one node, or there is only one provider. A one-way order demands no stop at all.
-            var dependsOnOneInstance = need.IsLocal || need.HasSoleProvider;
-            if (!need.IsSymmetrical || !dependsOnOneInstance) continue;
-            foreach (var provider in instances[need.Providers[0].Resource])
-                foreach (var providerStep in GetPlannedStopsOrDemotions(provider, need.Providers[0]))
-                    hasChanged |= RequireStopsOfUsers(need, provider, providerStep);
+            var dependsOnOneInstance = requirement.IsLocal || requirement.HasSoleProvider;
+            if (!requirement.IsSymmetrical || !dependsOnOneInstance) continue;
+            foreach (var provider in instances[requirement.Providers[0].Resource])
+                foreach (var providerStep in GetPlannedStopsOrDemotions(provider, requirement.Providers[0]))
+                    hasChanged |= RequireStopsOfUsers(requirement, provider, providerStep);
         }
 
         return hasChanged;
@@ -33,22 +33,22 @@ internal sealed class DependentRestarts(MandatoryOrders orders, ILookup<int, Ins
         var mayEnd = Array.Exists(steps.Stops, stop => stop.IsPlanned) || steps.Demotes is not [];
         if (!mayEnd || MigrationSteps.IsMigrationPlanned(steps)) return [];
         // The promoted role ends with the demotion. For a failed provider, the stop counts instead.
-        var ends = role.IsPromoted && !provider.IsFailed ? steps.Demotes : steps.Stops;
+        var endingSteps = role.IsPromoted && !provider.IsFailed ? steps.Demotes : steps.Stops;
         // A stop on a leftover node only cleans up after an earlier migration, so it ends no service.
-        return ends.Where(
+        return endingSteps.Where(
             providerStep => providerStep.IsPlanned && !provider.LeftoverNodes.Contains(providerStep.Node));
     }
 
-    private bool RequireStopsOfUsers(OrderRequirement need, Instance provider, ClusterAction providerStep)
+    private bool RequireStopsOfUsers(OrderRequirement requirement, Instance provider, ClusterAction providerStep)
     {
         var hasChanged = false;
-        foreach (var user in instances[need.User.Resource])
+        foreach (var user in instances[requirement.User.Resource])
         {
             var steps = transition.Steps.GetSteps(user);
-            foreach (var userStep in need.User.IsPromoted ? steps.Demotes : steps.Stops)
+            foreach (var userStep in requirement.User.IsPromoted ? steps.Demotes : steps.Stops)
             {
                 if (userStep is not { IsRequired: false, IsPossible: true }) continue;
-                if (need.IsLocal && userStep.Node != providerStep.Node) continue;
+                if (requirement.IsLocal && userStep.Node != providerStep.Node) continue;
                 transition.Graph.Require(userStep, $"required {provider.Id} {providerStep.Task}", provider);
                 hasChanged = true;
             }

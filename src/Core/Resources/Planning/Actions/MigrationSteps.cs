@@ -107,7 +107,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
     private void OrderAfterPrerequisites(Move migration)
     {
         Invariant.That(_migrations is not null && migration.Steps.Start is not null);
-        var isHalfDone = migration.First == migration.Arrival;
+        var isHalfDone = migration.FirstStep == migration.Arrival;
         if (isHalfDone) return;
         foreach (var replacedStep in migration.Steps.Stops.Append(migration.Steps.Start))
             foreach (var (predecessor, _) in replacedStep.Predecessors)
@@ -119,11 +119,11 @@ internal sealed class MigrationSteps(ActionGraph graph)
                 var prerequisite = otherMigration?.Arrival ?? predecessor;
 
                 // Skip a link that would close a cycle.
-                if (!migration.First.FindTransitiveSuccessors().Contains(prerequisite.Index))
-                    ClusterAction.Connect(prerequisite, migration.First, Link.Order);
+                if (!migration.FirstStep.FindTransitiveSuccessors().Contains(prerequisite.Index))
+                    ClusterAction.Connect(prerequisite, migration.FirstStep, Link.Order);
             }
     }
 
     /// <summary>One migration. It begins with <c>migrate_to</c>, or with the arrival if it is half done.</summary>
-    private sealed record Move(ResourceSteps Steps, ClusterAction First, ClusterAction Arrival);
+    private sealed record Move(ResourceSteps Steps, ClusterAction FirstStep, ClusterAction Arrival);
 }

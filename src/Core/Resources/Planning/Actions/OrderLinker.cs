@@ -260,13 +260,13 @@ internal sealed class OrderLinker(ClusterState state, ActionGraph graph, StepTab
         foreach (var follower in then.Children)
         {
             var node = GetSteps(follower.Primitives[0]).Node;
-            var leader = Array.Find(
+            var counterpart = Array.Find(
                 first.Children,
                 each => node is not null && GetSteps(each.Primitives[0]).Node == node);
-            var needsLeader =
+            var needsCounterpart =
                 state.HasQuirk(Quirk.OneWayOrdersAreWeak) ? (link & Link.NeedsFirst) != 0 : link != Link.Order;
-            if (leader is not null) LinkSteps(leader, firstTask, follower, thenTask, link);
-            else if (needsLeader)
+            if (counterpart is not null) LinkSteps(counterpart, firstTask, follower, thenTask, link);
+            else if (needsCounterpart)
                 foreach (var each in follower.Primitives)
                     foreach (var action in GetSteps(each).GetStepsForTask(thenTask))
                         graph.Forbid(action, $"no instance of {first.Id} on its node", first);

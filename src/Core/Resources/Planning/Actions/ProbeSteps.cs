@@ -66,18 +66,18 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         Invariant.That(clone.Children.Length > 0);
         // An instance may be a group, so go through the members of the first instance. A member needs no probe if its
         // state on the node is known for any instance. Otherwise probe it, preferably in the instance placed there.
-        foreach (var part in clone.Children[0].Primitives)
+        foreach (var member in clone.Children[0].Primitives)
         {
             Instance? instanceOnNode = null;
             var isKnown = false;
             foreach (var each in clone.Primitives)
             {
-                if (each.Definition.Id != part.Definition.Id) continue;
+                if (each.Definition.Id != member.Definition.Id) continue;
                 isKnown |= each.IsKnownOn[node.Index];
                 if (each.Target == node) instanceOnNode ??= each;
             }
 
-            if (!isKnown) AddProbe(instanceOnNode ?? part, node);
+            if (!isKnown) AddProbe(instanceOnNode ?? member, node);
         }
     }
 

@@ -67,11 +67,11 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
     {
         var target = instance.Target;
         var staysOnNode = StaysOnTarget(instance);
-        var change = staysOnNode ? instance.ParameterChange : Change.None;
-        var needsRestart = NeedsRestart(instance, change);
-        steps.NeedsReload = change == Change.Reload;
+        var parameterChange = staysOnNode ? instance.ParameterChange : Change.None;
+        var needsRestart = NeedsRestart(instance, parameterChange);
+        steps.NeedsReload = parameterChange == Change.Reload;
         var mustStop = instance.IsActive && (!staysOnNode || needsRestart);
-        var reason = GetStopReason(change, needsRestart, target);
+        var reason = GetStopReason(parameterChange, needsRestart, target);
         // Leftover nodes are those from which the resource has migrated, and where a stop must still clean up.
         foreach (var node in instance.RunningOn)
             AddStop(instance, node, mustStop || instance.LeftoverNodes.Contains(node), reason, steps);
@@ -119,18 +119,18 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         return staysOnNode;
     }
 
-    private bool NeedsRestart(Instance instance, Change change)
+    private bool NeedsRestart(Instance instance, Change parameterChange)
     {
         if (instance.IsFailed && !instance.RecoversByDemotion) return true;
-        if (instance.MustRestart || change == Change.Restart) return true;
+        if (instance.MustRestart || parameterChange == Change.Restart) return true;
         if (instance.IsOnlyInferred && state.HasQuirk(Quirk.DoubtfulCopyRestarts)) return true;
         // A resource that is found promoted, but is not in a promotable clone, is restarted.
         return instance.Role == Role.Promoted && instance.EnclosingClone is not { Clone.IsPromotable: true };
     }
 
-    private static string GetStopReason(Change change, bool needsRestart, Node? target)
+    private static string GetStopReason(Change parameterChange, bool needsRestart, Node? target)
     {
-        if (change == Change.Restart) return "resource definition change";
+        if (parameterChange == Change.Restart) return "resource definition change";
         if (needsRestart) return "failed";
         return target is null ? "node availability" : "";
     }

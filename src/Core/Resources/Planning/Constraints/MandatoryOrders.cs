@@ -116,9 +116,9 @@ internal sealed class MandatoryOrders
         if (requirement.Providers is not [var provider]) return requirement;
         var userGroup = GetGroup(user);
         var providerGroup = GetGroup(provider);
-        var clone = providerGroup.CloneOptions;
+        var providerClone = providerGroup.CloneOptions;
         var isInterleaved =
-            clone is { Min: 0 } && userGroup.CloneOptions is { IsInterleaved: true } && order.RequireAll;
+            providerClone is { Min: 0 } && userGroup.CloneOptions is { IsInterleaved: true } && order.RequireAll;
         // A colocation counts only if it covers these roles. One that binds only the user's promoted role does not
         // cover an unpromoted user, and a promoted provider needs a colocation with its promoted role.
         var isColocated = _colocations[(userGroup.Index, providerGroup.Index)].Any(each =>
@@ -127,9 +127,9 @@ internal sealed class MandatoryOrders
         return requirement with
         {
             IsLocal = isInterleaved || isColocated,
-            MinInstances = clone is null ? 1 : Math.Clamp(clone.Min, 1, Math.Max(1, clone.Max)),
-            HasSoleProvider = clone is null,
-            RestartsWithAnyInstance = clone is not null && userGroup.CloneOptions is not null && order.RequireAll,
+            MinInstances = providerClone is null ? 1 : Math.Clamp(providerClone.Min, 1, Math.Max(1, providerClone.Max)),
+            HasSoleProvider = providerClone is null,
+            RestartsWithAnyInstance = providerClone is not null && userGroup.CloneOptions is not null && order.RequireAll,
         };
     }
 

@@ -96,8 +96,8 @@ internal sealed class PlacementRules
     {
         if (Math.Abs(colocation.Score) < Score.Infinity) return [];
         var isAntiColocation = colocation.Score < 0;
-        var needsReplica = colocation.PrimaryRole == Role.Unpromoted;
-        if (colocation.DependentRole == Role.Unpromoted || (needsReplica && isAntiColocation)) return [];
+        var needsUnpromoted = colocation.PrimaryRole == Role.Unpromoted;
+        if (colocation.DependentRole == Role.Unpromoted || (needsUnpromoted && isAntiColocation)) return [];
         var dependent = ResolveRole(colocation.Dependent, member: 0, colocation.DependentRole);
         var primary = ResolveRole(colocation.Primary, isAntiColocation ? 0 : ^1, colocation.PrimaryRole);
         if (IsUniqueClonePromotedRole(dependent) || IsUniqueClonePromotedRole(primary)) return [];
@@ -106,7 +106,7 @@ internal sealed class PlacementRules
             IsAntiColocation = isAntiColocation,
             Influences = !isAntiColocation && InstanceLimits.GetInfluence(colocation, _cluster) != false,
         };
-        if (!needsReplica) return [rule];
+        if (!needsUnpromoted) return [rule];
 
         // The dependent needs an unpromoted instance. That takes two rules: run where the primary runs, and avoid where
         // it is promoted. This fails with a node attribute, because one value may cover nodes with both roles.

@@ -60,10 +60,10 @@ internal readonly struct DynamicScoreBuilder(
         // While the node attributes may be outdated, a group that is placed by them stays where it is.
         if (!situation.IsStale || !model.GetStalePolicy(situation).NeedsCurrentState(group)) return;
         var table = situation.Table;
-        var first = group.Members[0].Index;
-        var absent = table.In(first, ResourceState.Stopped) | table.In(first, ResourceState.Starting);
-        AddScores(group, situation.Members & absent, Score.MinusInfinity, ReasonKind.StaleState);
-        AddScores(group, situation.Members - absent, Score.Infinity, ReasonKind.StaleState);
+        var firstResource = group.Members[0].Index;
+        var nodesWhereInactive = table.In(firstResource, ResourceState.Stopped) | table.In(firstResource, ResourceState.Starting);
+        AddScores(group, situation.Members & nodesWhereInactive, Score.MinusInfinity, ReasonKind.StaleState);
+        AddScores(group, situation.Members - nodesWhereInactive, Score.Infinity, ReasonKind.StaleState);
     }
 
     private void AddScores(
@@ -87,7 +87,7 @@ internal readonly struct DynamicScoreBuilder(
     {
         var table = situation.Table;
         var memberNodes = situation.Members;
-        var blocked = NodeSet.Empty;
+        var nodesWhereBlocked = NodeSet.Empty;
         // A placement lock keeps a group stopped after its node has left, or after it ran twice. A lock that is still
         // being written counts already, or the plan would make room for a move that never comes.
         var placementLock = PlacementLock.FindMissingLock(group, situation) ?? situation.LockOn(group);
@@ -98,23 +98,23 @@ internal readonly struct DynamicScoreBuilder(
         if (QuorumScopeRules.HasLostZoneQuorum(group, situation))
             AddBan(group, memberNodes, ReasonKind.ZoneQuorum, group.QuorumScope);
 
-        var stopped = table.In(group.Members[0].Index, ResourceState.Stopped);
-        AddBan(group, FindRemotesLeavingWithLastMember() & stopped, ReasonKind.Leaving);
+        var nodesWhereStopped = table.In(group.Members[0].Index, ResourceState.Stopped);
+        AddBan(group, FindRemotesLeavingWithLastMember() & nodesWhereStopped, ReasonKind.Leaving);
 
         // Collect the nodes on which the group is blocked; they are exempt from the bans below. A blocked resource
         // cannot leave its node, so a ban would only push away the resources that it follows. A node on which the
         // resource is stopped is not exempt, or its start would be retried there endlessly
         // (scenario a-blocking-start-that-cannot-run-is-not-repeated).
         for (var i = 0; i < group.Members.Count; i++)
-            blocked |= table.Demanding(group.Members[i].Index, OnFail.Block)
+            nodesWhereBlocked |= table.Demanding(group.Members[i].Index, OnFail.Block)
                 - table.In(group.Members[i].Index, ResourceState.Stopped);
-        AddBan(group, situation.Banned[group.Index] - blocked, ReasonKind.OperatorBan);
-        var full = InstanceLimits.GetFullNodes(group, situation);
-        AddBan(group, full - blocked, ReasonKind.InstanceLimit, group.Instance?.Owner.Id);
-        AddBan(group, MigrationLimits.FindForbiddenNodes(group, situation) - blocked, ReasonKind.Migration);
+        AddBan(group, situation.Banned[group.Index] - nodesWhereBlocked, ReasonKind.OperatorBan);
+        var nodesAtInstanceLimit = InstanceLimits.GetFullNodes(group, situation);
+        AddBan(group, nodesAtInstanceLimit - nodesWhereBlocked, ReasonKind.InstanceLimit, group.Instance?.Owner.Id);
+        AddBan(group, MigrationLimits.FindForbiddenNodes(group, situation) - nodesWhereBlocked, ReasonKind.Migration);
         // Do not start the group on a member whose attributes may still be those of its previous boot.
-        var catchingUp = situation.CatchingUp & stopped;
-        if (model.Stale.NeedsCurrentState(group)) AddBan(group, catchingUp - blocked, ReasonKind.StaleState);
+        var catchingUp = situation.CatchingUp & nodesWhereStopped;
+        if (model.Stale.NeedsCurrentState(group)) AddBan(group, catchingUp - nodesWhereBlocked, ReasonKind.StaleState);
         var criticalCount = group.CriticalMemberCount;
         for (var i = 0; i < situation.GetEnabledMemberCount(group); i++)
         {
@@ -123,7 +123,7 @@ internal readonly struct DynamicScoreBuilder(
             // A ban of a critical member applies to the whole group, except where the group is blocked.
             var isCritical = i < criticalCount;
             var bannedMember = isCritical ? WholeGroup : index;
-            var exemptNodes = isCritical ? blocked : NodeSet.Empty;
+            var exemptNodes = isCritical ? nodesWhereBlocked : NodeSet.Empty;
             // Failures from before a node's restart are kept in the replicated state, so they count only if that is
             // not stale.
             var previouslyFailed =

@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 internal sealed class InitialStateBuilder
 {
     private readonly PlanningInput _input;
-    private readonly InstanceBuilder _tree;
+    private readonly InstanceBuilder _instanceBuilder;
     private readonly Node[] _nodes;
 
     public InitialStateBuilder(PlanningInput input, SchedulerInput configuration)
@@ -20,10 +20,10 @@ internal sealed class InitialStateBuilder
                 input[instance.Definition.Index, model.GetNodeId(node)].PromotionScore,
         };
         _input = input;
-        _tree = new InstanceBuilder(State);
+        _instanceBuilder = new InstanceBuilder(State);
         _nodes = new Node[input.Nodes.Length];
         foreach (var definition in model.Input.Nodes) Add(new Node(State.Nodes.Count, definition));
-        _tree.Build(State.Input.Resources);
+        _instanceBuilder.Build(State.Input.Resources);
         // By resource: its first instance, from which the right instance of a clone is found.
         var firstInstances = new Instance[model.ComponentByResource.Length];
         foreach (var instance in State.Primitives) firstInstances[instance.Definition.Index] ??= instance;
@@ -76,7 +76,7 @@ internal sealed class InitialStateBuilder
         if (copy.State == CopyState.Unknown) return;
         if (instance.EnclosingClone is { Clone.IsUnique: false } clone)
             instance =
-                _tree.MatchAnonymousInstance(clone, instance.Definition.Id, node, copy.State != CopyState.Stopped)
+                _instanceBuilder.MatchAnonymousInstance(clone, instance.Definition.Id, node, copy.State != CopyState.Stopped)
                     ?? instance;
         instance.IsKnownOn[node.Index] = true;
         if (copy.State == CopyState.Leftover) instance.LeftoverNodes = [.. instance.LeftoverNodes, node];

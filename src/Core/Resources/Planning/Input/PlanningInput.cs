@@ -190,15 +190,15 @@ internal sealed class PlanningInput
 
     private static GroupInput CreateGroupInput(in Situation situation, ResourceGroup group)
     {
-        var stop = ReasonKind.None;
-        if (!situation.IsWanted[group.Index]) stop = ReasonKind.Disabled;
+        var stopReason = ReasonKind.None;
+        if (!situation.IsWanted[group.Index]) stopReason = ReasonKind.Disabled;
         // A failure with "on-fail: stop" on any node keeps the group stopped everywhere.
-        else if (!situation.KeptDownOn(group).IsEmpty) stop = ReasonKind.KeptDown;
+        else if (!situation.KeptDownOn(group).IsEmpty) stopReason = ReasonKind.KeptDown;
         var enabledMembers = situation.GetEnabledMemberCount(group);
         // With "multiple-active: block", a group that runs on several nodes is left alone, as if it were unmanaged.
         var isManaged = situation.IsManaged[group.Index]
             && (group.MultipleActive != MultipleActivePolicy.Block || situation.RunsTwiceOn(group).IsEmpty);
-        return new(stop, enabledMembers, isManaged, MigrationLimits.IsAllowed(group, situation));
+        return new(stopReason, enabledMembers, isManaged, MigrationLimits.IsAllowed(group, situation));
     }
 
     /// <summary>Returns the group's definition, adjusted to what is now enabled, managed and migratable.</summary>

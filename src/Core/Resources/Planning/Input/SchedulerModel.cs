@@ -236,12 +236,12 @@ internal sealed class SchedulerModel
         ClusterConfiguration configuration, OrderConstraint order)
     {
         var then = GetSchedulerName(configuration, order.Then, order.ThenAction is "promote" or "demote");
-        var namesRole = order.FirstAction is "promote" or "demote";
-        order = order with { First = GetSchedulerName(configuration, order.First, namesRole), Then = then };
+        var isAboutPromotedRole = order.FirstAction is "promote" or "demote";
+        order = order with { First = GetSchedulerName(configuration, order.First, isAboutPromotedRole), Then = then };
         if (order.Sets is not [var alternatives, var followerSet]) return [order];
         Invariant.That(!alternatives.RequireAll && alternatives.Action == order.FirstAction);
         var reverseOrders = alternatives.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
-            Id: "", then, OrderConstraint.Inverse(order.ThenAction), GetSchedulerName(configuration, id, namesRole),
+            Id: "", then, OrderConstraint.Inverse(order.ThenAction), GetSchedulerName(configuration, id, isAboutPromotedRole),
             OrderConstraint.Inverse(order.FirstAction),
             OrderKind.Optional,
             Symmetrical: false,
@@ -257,10 +257,10 @@ internal sealed class SchedulerModel
         // A group is represented by the member that acts last: its first one for a stop, otherwise its last one.
         string GetLastActingResource(string id)
         {
-            if (!namesRole && configuration.FindGroup(id) is >= 0 and var groupIndex
+            if (!isAboutPromotedRole && configuration.FindGroup(id) is >= 0 and var groupIndex
                 && configuration.Groups[groupIndex] is { CloneOptions: null } plainGroup)
                 return order.FirstAction == "stop" ? plainGroup.Members[0].Id : plainGroup.Members[^1].Id;
-            return GetSchedulerName(configuration, id, namesRole);
+            return GetSchedulerName(configuration, id, isAboutPromotedRole);
         }
     }
 
@@ -268,12 +268,12 @@ internal sealed class SchedulerModel
         group.CloneOptions is null ? group.Id : group.Id + CloneSuffix;
 
     /// <summary>Returns the scheduler's name for the id of a resource or group.</summary>
-    /// <param name="namesRole">
+    /// <param name="isAboutPromotedRole">
     /// The constraint is about a role, which any instance of a unique clone may have, so the whole clone is named.
     /// </param>
-    private static string GetSchedulerName(ClusterConfiguration configuration, string id, bool namesRole = false)
+    private static string GetSchedulerName(ClusterConfiguration configuration, string id, bool isAboutPromotedRole = false)
     {
-        if (namesRole && PromotableUniqueClones.FindCloneId(configuration, id) is { } cloneId) return cloneId;
+        if (isAboutPromotedRole && PromotableUniqueClones.FindCloneId(configuration, id) is { } cloneId) return cloneId;
         var groupIndex = configuration.FindGroup(id);
         return groupIndex >= 0 ? GetSchedulerName(configuration.Groups[groupIndex]) : id;
     }

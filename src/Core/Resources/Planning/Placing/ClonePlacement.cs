@@ -25,7 +25,7 @@ internal sealed class ClonePlacement(
     /// <summary>
     /// By node: whether the clone as a whole has a negative score. No instance stays there, whatever its own score.
     /// </summary>
-    private readonly bool[] _isBanned = Array.ConvertAll(clone.Scores, score => score < 0);
+    private readonly bool[] _isBannedByNode = Array.ConvertAll(clone.Scores, score => score < 0);
 
     // The clone's scores that count for the promoted role; null to use its ordinary scores.
     private int[]? _promotionScores;
@@ -69,7 +69,7 @@ internal sealed class ClonePlacement(
         // In Pacemaker, a node is no longer banned if the dependents' preferences outweigh its negative score.
         if (state.HasQuirk(Quirk.FollowersLiftBan))
             foreach (var node in state.Nodes)
-                _isBanned[node.Index] &= clone.Scores[node.Index] < 0;
+                _isBannedByNode[node.Index] &= clone.Scores[node.Index] < 0;
         if (_settings.IsPromotable) AddPromotionScores();
     }
 
@@ -87,7 +87,7 @@ internal sealed class ClonePlacement(
         {
             KeepRunningInstances(instances, nodeLimit);
             if (mayDisplace) break;
-            var hasPlaced = areInterchangeable ? TryPlaceSpare(instances, nodeLimit) : TryPlaceNext(instances);
+            var hasPlaced = areInterchangeable ? TryPlaceSpare(instances, nodeLimit) : TryPlaceNextByNumber(instances);
             if (!hasPlaced) break;
         }
         foreach (var instance in instances) Place(instance, nodeLimit);
@@ -126,7 +126,7 @@ internal sealed class ClonePlacement(
     /// An order based on what runs would change with each start
     /// (scenario two-instances-that-want-one-node-come-to-rest).
     /// </summary>
-    private bool TryPlaceNext(List<Instance> instances)
+    private bool TryPlaceNextByNumber(List<Instance> instances)
     {
         var placedCountBefore = _placedCount;
         // An instance that stays may have filled the better node of another.
@@ -297,7 +297,7 @@ internal sealed class ClonePlacement(
     /// </summary>
     private bool IsRuledOut(Instance instance, Node node, int nodeLimit, Node? pinnedNode)
     {
-        if (_countByNode[node.Index] >= nodeLimit || _placedCount >= _settings.Max || _isBanned[node.Index])
+        if (_countByNode[node.Index] >= nodeLimit || _placedCount >= _settings.Max || _isBannedByNode[node.Index])
             return true;
         if (pinnedNode is not null && node != pinnedNode) return true;
         return instance.Definition.IsImplied && instance.LeadPrimitive.Scores[node.Index] <= Score.MinusInfinity;
@@ -407,9 +407,9 @@ internal sealed class ClonePlacement(
             return Score.Infinity;
         if (score < 0) return score;
         // In Pacemaker, a colocation of the promoted role also outweighs the clone's own preference for a node.
-        var colocationsOutweighPreference = state.HasQuirk(Quirk.ColocationRanksPromotion);
-        if (colocationsOutweighPreference && colocations.IsPromotionBoundTo(first, node)) score = Score.Infinity;
-        if (colocationsOutweighPreference)
+        var ranksByColocation = state.HasQuirk(Quirk.ColocationRanksPromotion);
+        if (ranksByColocation && colocations.IsPromotionBoundTo(first, node)) score = Score.Infinity;
+        if (ranksByColocation)
         {
             // The clone's preference for the node never outweighs a colocation that wants the promotion elsewhere.
             var withoutPreference = colocations.AdjustPromotionScore(first, node, score);

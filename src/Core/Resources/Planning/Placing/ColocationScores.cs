@@ -205,7 +205,7 @@ internal sealed class ColocationScores(ClusterState state)
         foreach (var colocation in dependents)
             // A clone does not make way for the resources that avoid it, so only positive colocations count for it.
             if (HasInfluence(colocation, instance) && (instance.Clone is null || colocation.Score > 0))
-                MergeDependent(colocation, instance.Scores, sign: 1, depth: 0, owner: instance);
+                MergeDependent(colocation, instance.Scores, sign: 1, depth: 0, reasonRecipient: instance);
     }
 
     /// <summary>
@@ -267,10 +267,10 @@ internal sealed class ColocationScores(ClusterState state)
     /// dependents.
     /// </summary>
     /// <param name="sign">-1 after an odd number of negative colocations in the chain, otherwise 1.</param>
-    /// <param name="group">The group that the chain has last entered, whose own dependents are skipped.</param>
-    /// <param name="owner">The resource on which the reasons for negative scores are recorded, if any.</param>
+    /// <param name="enteredGroup">The group that the chain has last entered, whose own dependents are skipped.</param>
+    /// <param name="reasonRecipient">The resource on which the reasons for negative scores are recorded, if any.</param>
     private void MergeDependent(
-        Colocation colocation, int[] scores, int sign, int depth, Instance? group = null, Instance? owner = null)
+        Colocation colocation, int[] scores, int sign, int depth, Instance? enteredGroup = null, Instance? reasonRecipient = null)
     {
         Invariant.That(sign is 1 or -1);
         var dependent = GetFirstMember(colocation.Dependent);
@@ -283,17 +283,17 @@ internal sealed class ColocationScores(ClusterState state)
         if (ShouldDropPreference(scores, merged)) return;
         dependent.IsMergingScores = true;
         merged.CopyTo(scores, 0);
-        owner?.UpdateBanReasons(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
+        reasonRecipient?.UpdateBanReasons(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
         // If the dependent is a group, its first member stands for it here. The dependents of the group as a whole are
         // merged when the group is placed, and not here. So remember a group of several members, in order to skip them.
-        if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) group = colocation.Dependent;
-        var isInEnteredGroup = group is not null && dependent.Parent == group;
+        if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) enteredGroup = colocation.Dependent;
+        var isInEnteredGroup = enteredGroup is not null && dependent.Parent == enteredGroup;
         var nestedColocations = dependent.IsPrimitive && !isInEnteredGroup
             ? GetDependentColocations(dependent)
             : dependent.DependentColocations;
         foreach (var nested in nestedColocations)
             if (HasInfluence(nested, dependent))
-                MergeDependent(nested, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group, owner);
+                MergeDependent(nested, scores, colocation.Score < 0 ? -sign : sign, depth + 1, enteredGroup, reasonRecipient);
         dependent.IsMergingScores = false;
     }
 

@@ -27,8 +27,8 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
         var rightLead = right.LeadPrimitive;
         // Each criterion breaks the ties of the previous one. First come the instances that cannot be moved, and among
         // them the orphans last.
-        var order = MayBePlacedLater(leftLead).CompareTo(MayBePlacedLater(rightLead));
-        if (order == 0 && !MayBePlacedLater(leftLead)) order = left.IsOrphan.CompareTo(right.IsOrphan);
+        var order = IsMovable(leftLead).CompareTo(IsMovable(rightLead));
+        if (order == 0 && !IsMovable(leftLead)) order = left.IsOrphan.CompareTo(right.IsOrphan);
         // Instances that are banned from their node come last. Then the higher promotion score wins, then the rank.
         if (order == 0) order = (GetRank(leftLead) == BannedFromNode).CompareTo(GetRank(rightLead) == BannedFromNode);
         if (order == 0) order = rightLead.BestPromotionScore.CompareTo(leftLead.BestPromotionScore);
@@ -60,7 +60,7 @@ internal sealed class InstancePlacementComparer(ClusterState state, Instance clo
     /// Whether the instance may be placed later. One that cannot be moved, because it is unmanaged, claims its node
     /// first. Pacemaker makes an exception for an instance that a failure blocks on a node from which it is banned.
     /// </summary>
-    private bool MayBePlacedLater(Instance instance) => Placement.IsManaged(instance)
+    private bool IsMovable(Instance instance) => Placement.IsManaged(instance)
         || (_placesBannedLast && instance.IsBlocked && instance.Parent == clone && GetRank(instance) == BannedFromNode);
 
     /// <summary>Classifies the instance by the first node on which it runs. See the rank constants.</summary>

@@ -22,7 +22,7 @@ internal sealed class NodeSelector(ClusterState state)
                 _candidates.Add(node);
         var nodes = _candidates;
         // NodeToKeep is set for a running instance of a clone that should not change places with another instance.
-        if (instance.NodeToKeep is { } currentNode && MayStayOn(instance, currentNode)) return currentNode;
+        if (instance.NodeToKeep is { } nodeToKeep && MayStayOn(instance, nodeToKeep)) return nodeToKeep;
         if (state.Options.CountsCapacity) nodes = FilterByCapacity(instance, reservations);
         Node? best = null;
         foreach (var node in nodes)
@@ -45,10 +45,10 @@ internal sealed class NodeSelector(ClusterState state)
     private List<Node> FilterByCapacity(Instance instance, CapacityReservations? reservations)
     {
         // Leave out the nodes whose free capacity is reserved for resources that already run there.
-        var free = _candidates.FindAll(node => reservations?.WouldDisplace(instance, node) != true);
-        free = Utilization.SelectNodes(instance, free, state.HasQuirk(Quirk.CompanionsAreTransitive));
-        foreach (var node in _candidates.Except(free)) instance.RecordBanReason(node, new(ReasonKind.Capacity));
-        return free;
+        var nodesWithRoom = _candidates.FindAll(node => reservations?.WouldDisplace(instance, node) != true);
+        nodesWithRoom = Utilization.SelectNodes(instance, nodesWithRoom, state.HasQuirk(Quirk.CompanionsAreTransitive));
+        foreach (var node in _candidates.Except(nodesWithRoom)) instance.RecordBanReason(node, new(ReasonKind.Capacity));
+        return nodesWithRoom;
     }
 
     /// <summary>

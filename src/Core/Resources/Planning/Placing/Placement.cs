@@ -97,15 +97,15 @@ internal sealed class Placement(ClusterState state)
     {
         Invariant.That(instance.IsPrimitive);
         instance.UpdateBanReasons(default); // Drops the reasons recorded for nodes whose score is not negative.
-        var roleColocationsPlace = state.HasQuirk(Quirk.RoleColocationsPlace);
+        var imitatesPacemaker = state.HasQuirk(Quirk.RoleColocationsPlace);
         foreach (var colocation in ColocationScores.GetPrimaryColocations(instance))
         {
             // A colocation of the promoted role does not affect where the instance runs, so it is skipped.
             // When Pacemaker is imitated (the quirk), such a colocation does count if its score is finite and negative.
-            var appliesByQuirk = roleColocationsPlace && colocation.Score is < 0 and > Score.MinusInfinity;
+            var appliesByQuirk = imitatesPacemaker && colocation.Score is < 0 and > Score.MinusInfinity;
             if (colocation.DependentRole == Role.Promoted && !appliesByQuirk) continue;
             // Pacemaker also ignores a positive colocation of the unpromoted role.
-            if (roleColocationsPlace && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
+            if (imitatesPacemaker && colocation is { DependentRole: Role.Unpromoted, Score: > 0 }) continue;
             Place(colocation.Primary);
             _colocations.ApplyToDependent(colocation, instance.Scores);
             instance.UpdateBanReasons(colocation.Reason);

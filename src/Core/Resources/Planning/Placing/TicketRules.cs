@@ -26,12 +26,12 @@ internal sealed class TicketRules(ClusterState state)
     {
         var ticket = state.Input.Tickets.LastOrDefault(each => each.Id == constraint.Ticket);
         // If only the promoted role needs the ticket, a demotion is enough, unless the policy demands a stop.
-        var isPromotedOnly = role == Role.Promoted && constraint.LossPolicy != "stop";
+        var losesOnlyPromotedRole = role == Role.Promoted && constraint.LossPolicy != "stop";
         if (ticket is { Granted: true, Standby: false }) return;
         // The ticket is granted but in standby, so the loss policy does not apply.
         if (ticket is { Granted: true })
         {
-            BanEverywhere(instance, isPromotedOnly);
+            BanEverywhere(instance, losesOnlyPromotedRole);
             return;
         }
 
@@ -42,7 +42,7 @@ internal sealed class TicketRules(ClusterState state)
                     if (role != Role.Promoted || each.Role == Role.Promoted)
                         foreach (var node in each.RunningOn)
                             node.MarkForFencing("deadman ticket was lost");
-                BanEverywhere(instance, isPromotedOnly);
+                BanEverywhere(instance, losesOnlyPromotedRole);
                 break;
             case "freeze" when instance.Primitives.Any(each => each.IsActive):
                 // Freezing leaves active resources as they are, except on a node that is leaving the cluster.
@@ -58,7 +58,7 @@ internal sealed class TicketRules(ClusterState state)
                     }
                 break;
             default:
-                BanEverywhere(instance, isPromotedOnly);
+                BanEverywhere(instance, losesOnlyPromotedRole);
                 break;
         }
 

@@ -12,14 +12,14 @@ internal static class Utilization
 
     /// <summary>
     /// Returns the nodes with room for the instance and all that must run with it. If there is none, returns those with
-    /// the most free capacity among the nodes that have room for the instance alone. <paramref name="isTransitive"/>
+    /// the most free capacity among the nodes that have room for the instance alone. <paramref name="imitatesPacemaker"/>
     /// selects Pacemaker's behaviour, which also counts indirect colocations and breaks ties by hash order.
     /// </summary>
-    public static List<Node> SelectNodes(Instance instance, List<Node> nodes, bool isTransitive)
+    public static List<Node> SelectNodes(Instance instance, List<Node> nodes, bool imitatesPacemaker)
     {
         Invariant.That(instance.IsPrimitive);
         var fitting = nodes.FindAll(node => Fits(instance.CapacityNeeds, node));
-        var companions = FindCompanions(instance, isTransitive);
+        var companions = FindCompanions(instance, imitatesPacemaker);
         // The companions include the instance itself, so a count of one means that nothing has to run with it.
         if (companions.Count == 1 || fitting.Count == 0) return fitting;
         var needs = new SortedDictionary<string, int>(StringComparer.Ordinal);
@@ -33,7 +33,7 @@ internal static class Utilization
         // No node has room for everything. Fall back on the nodes with the most free capacity.
         var roomiest = fitting.MinBy(node => node, Comparer<Node>.Create(CompareFreeCapacity));
         var roomiestNodes = fitting.FindAll(node => roomiest is not null && CompareFreeCapacity(node, roomiest) == 0);
-        if (!isTransitive) return roomiestNodes;
+        if (!imitatesPacemaker) return roomiestNodes;
         if (roomiestNodes.MinBy(GetHashSlot) is not { } first) return roomiestNodes;
         // Pacemaker picks the first of the roomiest nodes, in the order of its hash table. That is only a preference:
         // if another node has a higher score, all nodes with room for the instance stay candidates.

@@ -18,12 +18,12 @@ internal static class DateConditionSyntax
 
     /// <summary>
     /// Parses a date condition, or returns null if the words are not one. The caller has already consumed the keyword
-    /// <paramref name="first"/>.
+    /// <paramref name="keyword"/>.
     /// </summary>
-    public static DateCondition? Parse(string first, Queue<string> words)
+    public static DateCondition? Parse(string keyword, Queue<string> words)
     {
-        Invariant.That(first is "date" or "date-spec");
-        if (first == "date-spec")
+        Invariant.That(keyword is "date" or "date-spec");
+        if (keyword == "date-spec")
         {
             if (ParseParts(words) is not { Count: > 0 } parts) return null;
             if (!parts.TrueForAll(each => CivilTime.IsPartName(each.Key))) return null;

@@ -86,16 +86,16 @@ public static class RuleText
     /// <summary>Parses a rule in parentheses, a date condition or an attribute condition.</summary>
     private static Rule? ParseTerm(Queue<string> tokens)
     {
-        if (!tokens.TryDequeue(out var first)) return null;
-        if (first == "(")
+        if (!tokens.TryDequeue(out var firstToken)) return null;
+        if (firstToken == "(")
             return ParseOr(tokens) is { } inner && tokens.TryDequeue(out var end) && end == ")" ? inner : null;
-        if (first is "date" or "date-spec")
-            return DateConditionSyntax.Parse(first, tokens) is { } date ? CreateRule(any: false, [date]) : null;
+        if (firstToken is "date" or "date-spec")
+            return DateConditionSyntax.Parse(firstToken, tokens) is { } date ? CreateRule(any: false, [date]) : null;
         // What remains is "defined ATTRIBUTE", "not_defined ATTRIBUTE", or a comparison.
-        if (first == ")" || !tokens.TryDequeue(out var second) || second == ")") return null;
-        if (first is "defined" or "not_defined")
-            return CreateRule(any: false, [new AttributeCondition(second, first, null, Type: "", Source: "")]);
-        if (!Comparisons.Contains(second) || !tokens.TryDequeue(out var value) || value == ")") return null;
+        if (firstToken == ")" || !tokens.TryDequeue(out var secondToken) || secondToken == ")") return null;
+        if (firstToken is "defined" or "not_defined")
+            return CreateRule(any: false, [new AttributeCondition(secondToken, firstToken, null, Type: "", Source: "")]);
+        if (!Comparisons.Contains(secondToken) || !tokens.TryDequeue(out var value) || value == ")") return null;
         // A comparison is "ATTRIBUTE OPERATOR [TYPE] VALUE". A type name counts as the type only if a value follows.
         var type = "";
         if (tokens.Count > 0 && Types.Contains(value) && tokens.Peek() is not ("and" or "or" or ")"))
@@ -104,7 +104,7 @@ public static class RuleText
             value = tokens.Dequeue();
         }
 
-        return CreateRule(any: false, [new AttributeCondition(first, second, value, type, Source: "")]);
+        return CreateRule(any: false, [new AttributeCondition(firstToken, secondToken, value, type, Source: "")]);
     }
 
     private static Condition AsCondition(Rule rule) =>

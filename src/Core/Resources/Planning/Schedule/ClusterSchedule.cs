@@ -24,7 +24,7 @@ internal readonly record struct ScheduledStep(int Resource, NodeId Node, AgentAc
 /// </remarks>
 internal sealed class ClusterSchedule
 {
-    private readonly InitialStateBuilder _initial;
+    private readonly InitialStateBuilder _stateBuilder;
     private readonly Transition _transition;
     private readonly OwnPreference[] _preferences;
 
@@ -39,7 +39,7 @@ internal sealed class ClusterSchedule
     private ClusterSchedule(PlanningInput input, List<int> nonMigratingGroups, IEnumerable<DynamicScore> dynamicScores)
     {
         Input = input;
-        _initial = new InitialStateBuilder(input, input.BuildSchedulerInput(nonMigratingGroups, dynamicScores));
+        _stateBuilder = new InitialStateBuilder(input, input.BuildSchedulerInput(nonMigratingGroups, dynamicScores));
         new Preferences(State).Apply();
         new TicketRules(State).Apply();
         _preferences = OwnPreference.ReadAll(State, Model);
@@ -67,7 +67,7 @@ internal sealed class ClusterSchedule
 
     public PlanningInput Input { get; }
 
-    public ClusterState State => _initial.State;
+    public ClusterState State => _stateBuilder.State;
 
     /// <summary>The steps in execution order: each comes after those that it waits for.</summary>
     public ScheduledStep[] Steps { get; }
@@ -177,13 +177,13 @@ internal sealed class ClusterSchedule
         .Aggregate(NodeSet.Empty, (nodes, node) => nodes + Model.GetNodeId(node));
 
     public bool HaveSameAttribute(NodeId first, NodeId second, string attribute) =>
-        ColocationScores.HaveSameAttribute(_initial.GetNode(first), _initial.GetNode(second), attribute);
+        ColocationScores.HaveSameAttribute(_stateBuilder.GetNode(first), _stateBuilder.GetNode(second), attribute);
 
     /// <summary>
     /// Returns the group's score on the node. For a clone, that is the highest score of any instance.
     /// </summary>
     public int GetScore(ResourceGroup group, NodeId node) =>
-        Instances[group.Members[0].Index].Max(each => each.Scores[_initial.GetNode(node).Index]);
+        Instances[group.Members[0].Index].Max(each => each.Scores[_stateBuilder.GetNode(node).Index]);
 
     /// <summary>What keeps the group, or an enabled member of it, from the node; none if it could run there.</summary>
     public Reason GetBanReason(ResourceGroup group, NodeId node) =>
@@ -199,7 +199,7 @@ internal sealed class ClusterSchedule
         foreach (var instance in GetFinalActiveNodes(member.Index).Contains(node) ? [] : Instances[member.Index])
         {
             // A ban caused by sibling members or instances is worth reporting only if the resource has no node at all.
-            var ban = instance.GetBanReason(_initial.GetNode(node));
+            var ban = instance.GetBanReason(_stateBuilder.GetNode(node));
             var isDown = GetFinalActiveNodes(member.Index).IsEmpty;
             var shouldRunButIsDown = isDown && Input.Groups[group.Index].StopReason == ReasonKind.None;
             if (ban.Kind != ReasonKind.Sibling || shouldRunButIsDown) banReason = banReason.OrHigherPrecedence(ban);
@@ -233,11 +233,11 @@ internal sealed class ClusterSchedule
     public Reason GetStopReason(int resource, NodeId node)
     {
         var group = Model.GroupOf(resource);
-        var schedulerNode = _initial.GetNode(node);
+        var schedulerNode = _stateBuilder.GetNode(node);
         var groupInput = Input.Groups[group.Index];
         foreach (var member in group.Members)
-            if (Input[member.Index, node].StopReason is not ReasonKind.None and var fault)
-                return new(fault, member.Id);
+            if (Input[member.Index, node].StopReason is not ReasonKind.None and var memberStopReason)
+                return new(memberStopReason, member.Id);
         // The subject "it" stands for the whole group in the text that operators see.
         if (groupInput.StopReason != ReasonKind.None) return new(groupInput.StopReason, "it");
         // The first disabled member of a group stops itself and all later members.
@@ -272,13 +272,13 @@ internal sealed class ClusterSchedule
     }
 
     /// <summary>Explains why the group goes to <paramref name="target"/>, which is null if it goes nowhere.</summary>
-    private Reason GetMoveReason(Node? target, ResourceGroup group, NodeId previous)
+    private Reason GetMoveReason(Node? target, ResourceGroup group, NodeId currentNode)
     {
         if (target is null) return new(ReasonKind.Surplus);
         if (HasPreference(ReasonKind.Move, group, Model.GetNodeId(target))) return new(ReasonKind.Move, target.Name);
         var leavesUnsteadyNode = HasPreference(ReasonKind.Unsteady, group, Model.GetNodeId(target))
-            && !HasPreference(ReasonKind.Unsteady, group, previous);
-        if (leavesUnsteadyNode) return new(ReasonKind.Unsteady, Model.Cluster.NameOf(previous));
+            && !HasPreference(ReasonKind.Unsteady, group, currentNode);
+        if (leavesUnsteadyNode) return new(ReasonKind.Unsteady, Model.Cluster.NameOf(currentNode));
         return new(ReasonKind.BetterScore, target.Name);
     }
 

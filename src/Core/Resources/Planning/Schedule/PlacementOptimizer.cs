@@ -26,7 +26,7 @@ internal sealed class PlacementOptimizer
 
     private readonly ClusterSchedule _original;
     private readonly SchedulerModel _model;
-    private readonly PlacementOptions _options;
+    private readonly PlacementLimits _options;
     // The changes of solutions that the scheduler did not confirm. The search does not propose them again.
     private readonly List<PlacementChange[]> _rejected = [];
 
@@ -39,7 +39,7 @@ internal sealed class PlacementOptimizer
     {
         _original = original;
         _model = original.Input.Model;
-        _options = new PlacementOptions(original);
+        _options = new PlacementLimits(original);
         _componentByRoot = [.. Enumerable.Range(0, _model.ComponentByResource.Length)];
         if (!original.State.Options.CountsCapacity) return;
         foreach (var resource in _model.Cluster.Resources)
@@ -58,7 +58,7 @@ internal sealed class PlacementOptimizer
         // A goal is a role that has too few instances. Each resource has two roles: started and promoted.
         for (var index = 0; index < 2 * original.Input.Model.ComponentByResource.Length; index++)
         {
-            if (!PlacementOptions.LacksInstances(ResourceRole.FromIndex(index), original)) continue;
+            if (!PlacementLimits.LacksInstances(ResourceRole.FromIndex(index), original)) continue;
             goals ??= [];
             goals.Add(ResourceRole.FromIndex(index));
         }
@@ -173,7 +173,7 @@ internal sealed class PlacementOptimizer
                 failedComponents.Add(GetComponent(role.Resource));
         }
         SortedSet<int> movable = [.. solutions.SelectMany(each => each.MovableRoles)];
-        foreach (var (role, node) in PlacementOptions.GetStoppedRoles(schedule))
+        foreach (var (role, node) in PlacementLimits.GetStoppedRoles(schedule))
             if (!_options.IsStoppedOn(role, node) && !movable.Contains(role.Index))
                 failedComponents.Add(GetComponent(role.Resource));
         return failedComponents;

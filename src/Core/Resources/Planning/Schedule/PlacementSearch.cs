@@ -21,7 +21,7 @@ internal sealed record PlacementSolution(ResourceRole Goal, PlacementChange[] Ch
 /// primary may be moved for the sake of the dependent. The search runs in up to three passes: the first interrupts no
 /// healthy instance, the second may move one, and the third may also demote one.
 /// </remarks>
-internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions options, TrialPlacement placement)
+internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits options, TrialPlacement placement)
 {
     /// <summary>The most changes in one solution, which limits the depth of the recursion.</summary>
     private const int MaxChanges = 256;
@@ -41,7 +41,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     private Predicate<PlacementChange[]> _isRejected = _ => false;
 
     /// <summary>The worst interruption that the current pass allows.</summary>
-    private Interruption _interruption;
+    private Interruption _allowedInterruption;
 
     /// <summary>How many more rules and alternatives the current pass may examine.</summary>
     private int _budget;
@@ -66,12 +66,12 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         if (placement[goal].Count >= options.GetMaxInstances(goal)) return null;
         _isRejected = isRejected;
         _movableRoles = [];
-        for (_interruption = Interruption.None; _interruption <= Interruption.Demotion; _interruption++)
+        for (_allowedInterruption = Interruption.None; _allowedInterruption <= Interruption.Demotion; _allowedInterruption++)
         {
             _budget = budget;
-            if (_interruption == Interruption.Move) _movableRoles = FindMovableRoles(goal);
+            if (_allowedInterruption == Interruption.Move) _movableRoles = FindMovableRoles(goal);
             // The later passes can only help if some role may be interrupted.
-            if (_interruption != Interruption.None && _movableRoles.Count == 0) return null;
+            if (_allowedInterruption != Interruption.None && _movableRoles.Count == 0) return null;
             if (!TryAlternatives(GetAdditions(goal, options.GetAllowedNodes(goal)), firstUnchecked: 0)) continue;
             foreach (var (role, node, isAdded) in _changes)
                 if (isAdded && options.GetRunningNodes(role).Contains(node))
@@ -158,7 +158,7 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
         if (!IsHealthy(role, node)) return true;
         // The change removes a healthy instance, which the current pass must allow.
         var required = role.IsPromoted ? Interruption.Demotion : Interruption.Move;
-        return _interruption >= required && _movableRoles.Contains(role.Index) && !RestartsOtherService(role);
+        return _allowedInterruption >= required && _movableRoles.Contains(role.Index) && !RestartsOtherService(role);
     }
 
     /// <summary>Whether the role runs on the node, and the schedule or an earlier solution leaves it there.</summary>
@@ -241,20 +241,20 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementOptions opt
     {
         if (!TrySpendBudget()) return [];
         if (rule.IsOnlyForStart && options.GetRunningNodes(rule.Dependent).Contains(node)) return null;
-        var scope = options.GetNodesWithSameAttribute(node, rule.Attribute);
+        var samePlaceNodes = options.GetNodesWithSameAttribute(node, rule.Attribute);
         var removeDependent = new PlacementChange(rule.Dependent, node, IsAdded: false);
         if (rule.IsAntiColocation)
         {
-            var rivals = placement[rule.Primaries[0]] & scope;
+            var rivals = placement[rule.Primaries[0]] & samePlaceNodes;
             return rivals.IsEmpty ? null : GetRemovals(rule.Primaries[0], rivals).Append(removeDependent);
         }
 
         var primaryNodes = NodeSet.Empty;
         foreach (var primary in rule.Primaries) primaryNodes |= placement[primary] - options.GetBlockedNodes(primary);
-        if (primaryNodes.Overlaps(scope) && primaryNodes.Count >= rule.MinInstances) return null;
+        if (primaryNodes.Overlaps(samePlaceNodes) && primaryNodes.Count >= rule.MinInstances) return null;
         // If a primary is within the scope already, only the count is too low, and any node will do.
         var candidateNodes =
-            primaryNodes.Overlaps(scope) ? options.GetNodesWithSameAttribute(node, attribute: null) : scope;
+            primaryNodes.Overlaps(samePlaceNodes) ? options.GetNodesWithSameAttribute(node, attribute: null) : samePlaceNodes;
         return rule.Primaries.SelectMany(primary => GetAdditions(primary, candidateNodes)).Append(removeDependent);
     }
 

@@ -20,30 +20,30 @@ internal static class PromotionLoopGuard
         var input = schedule.Input;
         // Find the running instances with a promotion score that the schedule stops. If such an instance ends up
         // promoted on the same node, it is being restarted. Keep one restarted resource per set of related resources.
-        var stops = Array.FindAll(schedule.Steps, step => step is { Resource: >= 0, Action: AgentAction.Stop }
+        var stopsOfScoredInstances = Array.FindAll(schedule.Steps, step => step is { Resource: >= 0, Action: AgentAction.Stop }
             && input[step.Resource, step.Node] is
                 { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
-        var restarted = stops
+        var restartedResources = stopsOfScoredInstances
             .Where(
                 stop => schedule.GetFinalNodes(new ResourceRole(stop.Resource, IsPromoted: true)).Contains(stop.Node))
             .Select(stop => stop.Resource)
             .DistinctBy(resource => input.Model.ComponentByResource[resource])
             .ToList();
-        if (restarted.Count == 0) return [];
+        if (restartedResources.Count == 0) return [];
 
         // Predict the next schedule, which will lack those scores. In a ban, member -1 means the whole group.
-        var nextSchedule = compute(input.WithoutPromotionScores(stops.Select(stop => (stop.Resource, stop.Node))));
+        var nextSchedule = compute(input.WithoutPromotionScores(stopsOfScoredInstances.Select(stop => (stop.Resource, stop.Node))));
         List<DynamicScore> bans = [];
-        foreach (var clone in restarted)
+        foreach (var clone in restartedResources)
         {
             var reason = new Reason(ReasonKind.Reconsidered, input.Model.Cluster.Resources[clone].Id);
             foreach (var group in input.Model.GroupsByComponent[input.Model.ComponentByResource[clone]])
             {
                 var startedRole = new ResourceRole(group.Members[0].Index);
-                if (FindUnusedNodes(startedRole, schedule, nextSchedule) is { } unused)
+                if (FindNodesToBan(startedRole, schedule, nextSchedule) is { } unused)
                     bans.Add(
                         new DynamicScore(group.Index, Member: -1, unused, Score.MinusInfinity, Role.Unknown, reason));
-                if (FindUnusedNodes(startedRole with { IsPromoted = true }, schedule, nextSchedule) is { } unpromoted)
+                if (FindNodesToBan(startedRole with { IsPromoted = true }, schedule, nextSchedule) is { } unpromoted)
                     bans.Add(new DynamicScore(
                         group.Index, Member: -1, unpromoted, Score.MinusInfinity, Role.Promoted, reason));
             }
@@ -56,7 +56,7 @@ internal static class PromotionLoopGuard
     /// If this schedule moves the role but the next schedule would leave it where it runs, returns all nodes that the
     /// next schedule does not give to the role. Banning the role from them prevents the move. Otherwise returns null.
     /// </summary>
-    private static NodeSet? FindUnusedNodes(ResourceRole role, ClusterSchedule schedule, ClusterSchedule nextSchedule)
+    private static NodeSet? FindNodesToBan(ResourceRole role, ClusterSchedule schedule, ClusterSchedule nextSchedule)
     {
         var running = schedule.Input.RunningOn(role);
         var isReverted =

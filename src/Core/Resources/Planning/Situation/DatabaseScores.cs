@@ -19,9 +19,9 @@ internal static class DatabaseScores
     /// <summary>Returns the promotion score of any resource, database or not; null if nothing is known.</summary>
     public static int? GetPromotionScore(this in Situation situation, int resource, NodeId node)
     {
-        var reported = situation.PromotionScores?[resource, node.Index];
+        var agentScore = situation.PromotionScores?[resource, node.Index];
         // The agent's score stands if the resource is no database, or if the agent forbids the promotion.
-        if (situation.Databases?[resource] is not { } state || reported == Score.MinusInfinity) return reported;
+        if (situation.Databases?[resource] is not { } state || agentScore == Score.MinusInfinity) return agentScore;
         var activeNodes = situation.GetActiveCopyNodes(resource);
         if (!activeNodes.Contains(node)) return Score.MinusInfinity;
         var copyState = situation.Table[node, resource].State;
@@ -38,9 +38,9 @@ internal static class DatabaseScores
         if (hasActivePrimary && state.ReportOf(node) is not { Copy.IsStreaming: true })
             return Score.MinusInfinity;
         var cluster = situation.Configuration;
-        var nodes = DatabaseSettings.FromResource(cluster.Resources[resource]).GetAllowedNodes(cluster);
+        var allowedNodes = DatabaseSettings.FromResource(cluster.Resources[resource]).GetAllowedNodes(cluster);
         var hasNoFailures = situation.Table[node, resource].FailCount == 0;
-        var score = Succession.GetPromotionScore(state, nodes, activeNodes, node, hasNoFailures);
+        var score = Succession.GetPromotionScore(state, allowedNodes, activeNodes, node, hasNoFailures);
         return score < 0 ? score : score + GetDiskSpaceBonus(state, activeNodes, node, DiskRoom.Enough);
     }
 

@@ -6,8 +6,8 @@ namespace Ocf.Resources;
 /// <summary>An instance of a resource that was deleted from the configuration, and is still on a member.</summary>
 /// <param name="Node">The member that has the instance.</param>
 /// <param name="Status">What that member reports about it.</param>
-/// <param name="IsOrdered">Whether the coordinator has sent the next action for the instance to its node.</param>
-internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsOrdered = false)
+/// <param name="IsActionSent">Whether the coordinator has sent the next action for the instance to its node.</param>
+internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsActionSent = false)
 {
     /// <summary>The finding that is reported to operators if an orphan could not be stopped.</summary>
     public static readonly FindingKind StopFailed = new(
@@ -28,7 +28,7 @@ internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsOrdered =
     public bool HasFailedToStop => Status.State == ResourceState.StopFailed;
 
     /// <summary>Whether an action has been sent or is under way, or the state is not known yet.</summary>
-    public bool IsBusy => IsOrdered || Status.State == ResourceState.Unknown || Status.State.IsChanging();
+    public bool IsBusy => IsActionSent || Status.State == ResourceState.Unknown || Status.State.IsChanging();
 
     public Finding ToFinding(ClusterConfiguration configuration) => HasFailedToStop
         ? StopFailed.About(Id, configuration.NameOf(Node), Status.Reason)

@@ -27,7 +27,7 @@ public sealed class ResourceTable
     private readonly NodeSet[] _demanding;
 
     // By state: how many reports, over all nodes and resources, have that state.
-    private readonly int[] _copyCountByState = new int[StateCount];
+    private readonly int[] _reportCountByState = new int[StateCount];
 
     public ResourceTable(ClusterConfiguration configuration)
     {
@@ -44,7 +44,7 @@ public sealed class ResourceTable
     public NodeSet In(int resource, ResourceState state) => _inState[resource * StateCount + (int)state];
 
     /// <summary>Whether any node has reported a resource in that state.</summary>
-    internal bool HasAny(ResourceState state) => _copyCountByState[(int)state] > 0;
+    internal bool HasAny(ResourceState state) => _reportCountByState[(int)state] > 0;
 
     /// <summary>
     /// The nodes on which the resource may not start, because of a ban or of reaching <c>migration-threshold</c>.
@@ -85,8 +85,8 @@ public sealed class ResourceTable
         var possiblyFenced = NodeSet.Empty;
         if (running.Count < 2 || _resources[resource].CloneOptions is not null) return;
         foreach (var node in running)
-            if (this[node, resource] is { State: ResourceState.Started } copy
-                && (copy.MayBeFenced || suspected.Contains(node)))
+            if (this[node, resource] is { State: ResourceState.Started } status
+                && (status.MayBeFenced || suspected.Contains(node)))
                 possiblyFenced += node;
 
         // If every instance may have been fenced, none of them is known to be the successor.
@@ -119,7 +119,7 @@ public sealed class ResourceTable
             if (statuses is not null)
                 Array.Clear(statuses);
         Array.Clear(_inState);
-        Array.Clear(_copyCountByState);
+        Array.Clear(_reportCountByState);
         Array.Clear(_changing);
         Array.Clear(_banned);
         Array.Clear(_invalid);
@@ -135,8 +135,8 @@ public sealed class ResourceTable
         var previousDemand = statuses[resource].Demands;
         Invariant.That(previousState == ResourceState.Unknown || In(resource, previousState).Contains(node));
         // Before its first report a node is in no set, and so was not counted, although its state reads as Unknown.
-        if (In(resource, previousState).Contains(node)) _copyCountByState[(int)previousState]--;
-        _copyCountByState[(int)status.State]++;
+        if (In(resource, previousState).Contains(node)) _reportCountByState[(int)previousState]--;
+        _reportCountByState[(int)status.State]++;
         _inState[resource * StateCount + (int)previousState] -= node;
         _inState[resource * StateCount + (int)status.State] += node;
         _changing[resource] = SetMembership(_changing[resource], node, status.State.IsChanging());

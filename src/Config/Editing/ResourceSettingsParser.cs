@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// first the agent's parameters, then <c>op monitor interval=10s</c>, <c>meta migration-threshold=3</c>, <c>clone
 /// interleave=true</c> and so on.
 /// </summary>
-internal sealed class ResourceWords(YamlMapping resource)
+internal sealed class ResourceSettingsParser(YamlMapping resource)
 {
     /// <summary>The actions that may follow <c>op</c>: all that a timeout option applies to.</summary>
     private static readonly string[] Actions =

@@ -8,20 +8,20 @@ namespace Ocf.Sim;
 /// </summary>
 /// <param name="Store">The node that has the store.</param>
 /// <param name="Keys">The lists that the transaction reads, and whether it appends to each.</param>
-internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool IsAppended)> Keys)
+internal sealed record AppendTransactionPart(SimNode Store, IReadOnlyList<(string Key, bool IsAppended)> Keys)
 {
     private StoreTold? _readResult;
     private int _diskNumberAtRead;
 
     public string Name => AppendWorkload.GetStoreName(Store);
 
-    public bool IsRead => _readResult is not null;
+    public bool HasBeenRead => _readResult is not null;
 
     /// <summary>
     /// Whether the disk that was read has been replaced. The store is not replicated, so the new disk holds a different
     /// store.
     /// </summary>
-    public bool IsDiskReplaced => IsRead && _diskNumberAtRead != CurrentDiskNumber;
+    public bool IsDiskReplaced => HasBeenRead && _diskNumberAtRead != CurrentDiskNumber;
 
     private int CurrentDiskNumber => Store.Disk.ReplacementCount;
 
@@ -30,7 +30,7 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
     /// <summary>The values that were read, keyed by a list name that is unique across all stores.</summary>
     public IEnumerable<KeyValuePair<string, IReadOnlyList<string>>> Reads => Keys.Select((each, index) =>
         KeyValuePair.Create<string, IReadOnlyList<string>>(
-            GetListName(each.Key), ValueAt(index).Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+            GetListName(each.Key), GetValueReadAt(index).Split(' ', StringSplitOptions.RemoveEmptyEntries)));
 
     /// <summary>The names of the lists to which the transaction appends.</summary>
     public IEnumerable<string> Appends => Keys.Where(each => each.IsAppended).Select(each => GetListName(each.Key));
@@ -50,12 +50,12 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
         var reads = Keys.Select((each, index) => new StoreRead(each.Key, _readResult?.Entries[index].Version ?? 0));
         var writes = Keys.Index()
             .Where(each => each.Item.IsAppended)
-            .Select(each => new StoreWrite(each.Item.Key, $"{ValueAt(each.Index)} {value}"));
+            .Select(each => new StoreWrite(each.Item.Key, $"{GetValueReadAt(each.Index)} {value}"));
         return new(branch, [.. reads], [.. writes], isOnePhase);
     }
 
     private string GetListName(string key) =>
         _diskNumberAtRead == 0 ? $"{Name}/{key}" : $"{Name}/{key} on disk {_diskNumberAtRead + 1}";
 
-    private string ValueAt(int index) => _readResult?.Entries[index].Value ?? "";
+    private string GetValueReadAt(int index) => _readResult?.Entries[index].Value ?? "";
 }

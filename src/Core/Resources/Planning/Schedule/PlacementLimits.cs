@@ -42,7 +42,7 @@ internal readonly record struct OwnPreference(NodeSet Allowed, NodeSet Mandatory
 /// Tells a <see cref="PlacementSearch"/> how it may change the nodes that a schedule has assigned to each role.
 /// A role is a resource, either in any role or only as the promoted instance.
 /// </summary>
-internal sealed class PlacementOptions
+internal sealed class PlacementLimits
 {
     private readonly ClusterSchedule _schedule;
     private readonly SchedulerModel _model;
@@ -50,7 +50,7 @@ internal sealed class PlacementOptions
     // By the index of the role, of which each resource has two: the nodes on which the schedule stops or demotes it.
     private readonly NodeSet[] _stoppingNodes;
 
-    public PlacementOptions(ClusterSchedule schedule)
+    public PlacementLimits(ClusterSchedule schedule)
     {
         _schedule = schedule;
         _model = schedule.Input.Model;
