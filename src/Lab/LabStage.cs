@@ -28,7 +28,8 @@ internal sealed class LabStage(LabCluster lab, Action<ResolvedVerb> onDecided, A
     public void RunWhen(Func<bool> condition, Action action) => lab.Loop.When(condition, action);
 
     /// <summary>Never called, because <see cref="LabLimits"/> refuses a scenario with a second site.</summary>
-    public void RunOnOtherCluster(Action<IScenarioHost> action) => throw new InvariantViolation("a lab has one cluster");
+    public void RunOnOtherCluster(Action<IScenarioHost> action) =>
+        throw new InvariantViolation("a lab has one cluster");
 
     public void Report(NodeId? node, Happening timelineEvent) => lab.Report(node, timelineEvent);
 

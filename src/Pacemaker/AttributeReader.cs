@@ -74,7 +74,8 @@ internal sealed class AttributeReader
         element.Id,
         ReadScore(element),
         element.Child("rule") is { } rule ? ReadRule(rule) : null,
-        [.. GetPairsWithValue(element).Select(ReadPair).Select(pair => KeyValuePair.Create(pair.Name, pair.Value ?? ""))]));
+        [.. GetPairsWithValue(element).Select(ReadPair)
+            .Select(pair => KeyValuePair.Create(pair.Name, pair.Value ?? ""))]));
 
     private Condition ReadCondition(CibElement element) => element.IgnoreAttributes("id").Name switch
     {

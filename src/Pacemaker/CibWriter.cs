@@ -184,7 +184,8 @@ public sealed class CibWriter
     /// </summary>
     private XElement BuildOperationRecord(OperationRecord record) => CreateElement(
         "lrm_rsc_op", ("operation", record.Task), ("interval", record.IntervalMs), ("call-id", record.Call),
-        ("rc-code", record.ExitCode), ("op-status", (int)record.Status), ("transition-key", $"0:0:{record.Expected}:ocf"),
+        ("rc-code", record.ExitCode), ("op-status", (int)record.Status),
+        ("transition-key", $"0:0:{record.Expected}:ocf"),
         ("migrate_source", record.MigrateSource), ("migrate_target", record.MigrateTarget));
 
     /// <summary>

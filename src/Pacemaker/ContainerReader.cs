@@ -24,7 +24,8 @@ internal static class ContainerReader
         string?[] options =
         [
             engine?["network"] is { } networkName ? $"--net={networkName}" : null,
-            .. (network?.Children("port-mapping") ?? []).Select(port => FormatPortOption(port, firstAddress is not null)),
+            .. (network?.Children("port-mapping") ?? [])
+                .Select(port => FormatPortOption(port, firstAddress is not null)),
             .. storageMappings.Select(storageMapping => "-v " + JoinNonNull(
                 ':', GetHostDirectory(storageMapping), storageMapping["target-dir"], storageMapping["options"])),
             engine?["options"],

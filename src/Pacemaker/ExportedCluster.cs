@@ -24,7 +24,8 @@ internal static class ExportedCluster
             .Where(each => each.Number == 0);
         var result = WithSeparateInstances(cluster, input);
         foreach (var firstInstance in firstInstances)
-            result = new ExportedInstances(cluster, firstInstance.Owner, bundles.Contains(firstInstance.Owner.Id)).FoldInto(result);
+            result = new ExportedInstances(cluster, firstInstance.Owner, bundles.Contains(firstInstance.Owner.Id))
+                .FoldInto(result);
         return result;
     }
 
@@ -35,7 +36,8 @@ internal static class ExportedCluster
     {
         // With stonith-action=off, Pacemaker never reboots a node, whatever a device says. With 'reboot', each device
         // can still override the action.
-        var fencingAction = CreateBlock([("stonith-action", cluster.Fencing.Any(each => each.Reboots) ? "reboot" : "off")]);
+        var fencingAction =
+            CreateBlock([("stonith-action", cluster.Fencing.Any(each => each.Reboots) ? "reboot" : "off")]);
         // Drop the resources before listing the settings. Only the properties are needed, and listing the settings of
         // thousands of resources takes long.
         var withoutResources =
@@ -68,7 +70,8 @@ internal static class ExportedCluster
     }
 
     /// <summary>Returns the meta attributes that state the configured options of a clone, group or resource.</summary>
-    private static IEnumerable<(string, string)> GetMetaAttributes(ResourceDefinition definition, ClusterConfiguration cluster)
+    private static IEnumerable<(string, string)> GetMetaAttributes(
+        ResourceDefinition definition, ClusterConfiguration cluster)
     {
         if (definition.Kind == ResourceKind.Clone)
             return cluster.Groups[cluster.FindGroup(definition.Children[0].Id)].CloneOptions is { } clone

@@ -72,6 +72,7 @@ internal static class PacemakerVersions
             || (name == "node-pending-timeout" && Written.Milliseconds(value) > 0)
         select new CibRemark(pair.Line, name);
 
-    private static IEnumerable<CibElement> OptionsIn(CibElement root) => root.UnmarkedChildren.SelectMany(each => each.UnmarkedChildren)
-        .Where(each => each.Name == "crm_config").SelectMany(each => each.Subtree);
+    private static IEnumerable<CibElement> OptionsIn(CibElement root) =>
+        root.UnmarkedChildren.SelectMany(each => each.UnmarkedChildren)
+            .Where(each => each.Name == "crm_config").SelectMany(each => each.Subtree);
 }

@@ -132,9 +132,11 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         var standbys = context.Nodes.Length - 1;
         if (settings.ValueOf("max_wal_senders") is { } senders && ServerOptions.ParseNumber(senders) < standbys)
-            throw CreateRefusal($"'settings': with max_wal_senders = {senders} a standby cannot stream: set {2 * standbys}");
+            throw CreateRefusal(
+                $"'settings': with max_wal_senders = {senders} a standby cannot stream: set {2 * standbys}");
         if (settings.ValueOf("max_replication_slots") is { } slots && ServerOptions.ParseNumber(slots) < standbys)
-            throw CreateRefusal($"'settings': each standby needs a slot: set max_replication_slots to at least {standbys}");
+            throw CreateRefusal(
+                $"'settings': each standby needs a slot: set max_replication_slots to at least {standbys}");
         // Only an absolute path is checked.
         if (settings.ValueOf("hba_file") is ['/', ..] rules && HasUsedData && !File.Exists(rules))
             throw CreateRefusal($"'settings': {rules} is missing: create it, or correct hba_file");
@@ -158,8 +160,9 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         }
 
         if (!HasUnfinishedData && !HasUsedData)
-            throw CreateRefusal($"{paths.Data} has no database that '{context.Options.User}' can read, and this one runs in "
-                + $"{running.Data}: correct 'pgdata' or 'user', or disable the resource and move its data first");
+            throw CreateRefusal(
+                $"{paths.Data} has no database that '{context.Options.User}' can read, and this one runs in "
+                    + $"{running.Data}: correct 'pgdata' or 'user', or disable the resource and move its data first");
     }
 
     private void CheckDataFolderIsEmpty()
@@ -174,7 +177,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
     {
         var dataVersion = ServerPaths.ReadVersionFile(paths.Data);
         if (dataVersion != InstalledVersion)
-            throw CreateRefusal($"{paths.Data} is of PostgreSQL {dataVersion}, and the programs of {InstalledVersion}: set 'version'");
+            throw CreateRefusal(
+                $"{paths.Data} is of PostgreSQL {dataVersion}, and the programs of {InstalledVersion}: set 'version'");
         if (File.Exists(paths.InData("recovery.signal")))
             throw CreateRefusal($"{paths.Data} has recovery.signal: let PostgreSQL finish that recovery first");
         var settings = new OperatorSettings(paths, () => new ServerOptions(each => each.Default ?? ""));
@@ -192,7 +196,8 @@ internal sealed partial class Adoption(ServerPaths paths, CopyContext context)
         if (context.Parameter("port") is not null || !File.Exists(paths.Config) || awaitsUpgrade) return;
         var port = _programs.ReadSetting("port", settings.UsableFile);
         if (port != context.Options.Port)
-            throw CreateRefusal($"{paths.Config} has the port {port}: set the parameter 'port', which all copies then use");
+            throw CreateRefusal(
+                $"{paths.Config} has the port {port}: set the parameter 'port', which all copies then use");
     }
 
     /// <summary>

@@ -137,10 +137,12 @@ internal sealed class ClusterLink(Cluster cluster, string resource, Action wake)
             using var connection = await cluster.WaitForNodeAsync(noCancellation);
             var committedRevision = await cluster.State.GetRevisionAsync(noCancellation);
             // The answer to any request for attributes carries the cluster's generation.
-            var (attributeAnswers, _) = await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: ""), noCancellation);
+            var (attributeAnswers, _) =
+                await cluster.CallAsync<AttributesListed>(new GetAttributes(Name: ""), noCancellation);
             var state = DatabaseState.CreateEmpty(attributeAnswers[0].Generation);
             await connection.SendAsync(new ReadState(
-                DatabaseKeys.GetKeyPrefix(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0), noCancellation);
+                DatabaseKeys.GetKeyPrefix(resource), IsPrefix: true, IsNewest: false, IsWatch: true, After: 0),
+                noCancellation);
             // Stop, and so start over, if the node answers with a state older than that committed revision.
             while (await connection.ReadAsync(noCancellation) is { Answer: StateTold response }
                 && response.Revision >= committedRevision)

@@ -117,7 +117,8 @@ internal sealed class Keeper : IDisposable
                 sinceSuccessfulRound.Restart();
                 _wakeUp.WaitOne(pause);
             }
-            catch (Exception exception) when (IsIoError(exception) && sinceSuccessfulRound.Elapsed < ManagedServer.Timeout)
+            catch (Exception exception)
+                when (IsIoError(exception) && sinceSuccessfulRound.Elapsed < ManagedServer.Timeout)
             {
                 // An administrator may have ended the session. If the server has ended, the next round finds that.
                 LogFaultIfChanged(exception.Message);
@@ -158,7 +159,8 @@ internal sealed class Keeper : IDisposable
         var step = CopyRules.Decide(_electionStallDetector.Observe(input));
         // A waiting reload action ends once the cluster has a report that was made after it.
         if (isPublished) _goal.PublishedReloads = _reloadCount;
-        // The log may be on a disk that hangs. So write to it only once the cluster has the report, or cannot be reached.
+        // The log may be on a disk that hangs. So write to it only once the cluster has the report, or cannot be
+        // reached.
         if (isPublished || state is null) LogFaultIfChanged(local.Fault);
         // A server that has nothing to replay either accepts sessions within moments, or does so only once it streams
         // or is promoted. So after the grace period it no longer counts as starting.
@@ -225,7 +227,8 @@ internal sealed class Keeper : IDisposable
         var isPrimary = record.Primary?.Node == _self;
         return candidates.Where(node => isPrimary && !IsNeverSync(node));
 
-        bool IsNeverSync(NodeId node) => _goal.Context.GetNodesMatching(_goal.Context.Settings.IsNeverSync).Contains(node);
+        bool IsNeverSync(NodeId node) =>
+            _goal.Context.GetNodesMatching(_goal.Context.Settings.IsNeverSync).Contains(node);
     }
 
     /// <summary>Observes the local copy, runs the maintenance that is due, and adds its findings to the copy.</summary>
@@ -240,7 +243,8 @@ internal sealed class Keeper : IDisposable
         if (_maintenance.Facts is { } facts) _copy.MayLowerLimits = facts.LowersLimits;
         var fault = MessageText.Fit(ServerWarnings.Join(local.Fault, _maintenance.Fault), LocalCopy.MaxFault);
         return (
-            local with { Fault = fault, Facts = _maintenance.Facts, Room = _maintenance.Room, Level = ProtocolLevel.Newest },
+            local with { Fault = fault, Facts = _maintenance.Facts, Room = _maintenance.Room,
+                Level = ProtocolLevel.Newest },
             details with { OwnsArchive = _maintenance.OwnsArchive });
     }
 
@@ -299,16 +303,19 @@ internal sealed class Keeper : IDisposable
                 case CopyStep.Kill: _copy.Kill(); break;
                 case CopyStep.Renew: _copy.RenewId(); break;
                 case CopyStep.Follow(var node): _copy.Follow(node); break;
-                case CopyStep.Attach when input.Local.Upstream is { } node: _copy.Attach(GetUpstreamServer(node)); break;
+                case CopyStep.Attach when input.Local.Upstream is { } node: _copy.Attach(GetUpstreamServer(node));
+                    break;
                 case CopyStep.Reject reject: _copy.Reject(reject, input.Local.Position); break;
                 case CopyStep.Detach: _copy.Detach(); break;
-                case CopyStep.Rewind(var node): _copy.StartRebuild(CopyJob.Rewind, node, GetUpstreamServer(node)); break;
+                case CopyStep.Rewind(var node): _copy.StartRebuild(CopyJob.Rewind, node, GetUpstreamServer(node));
+                    break;
                 case CopyStep.Copy(var node, var isFromBackup):
                     _copy.StartRebuild(CopyJob.Copy, node, GetUpstreamServer(node), isFromBackup, record.Former?.Place);
                     break;
                 case CopyStep.Fetch(var node): _copy.StartFetch(GetUpstreamServer(node), input.Local.Position); break;
                 case CopyStep.Examine(var procedure):
-                    _copy.Procedures.StartCheck(CreateProcedureFacts(procedure), input.Local.Server == ServerState.Primary);
+                    _copy.Procedures
+                        .StartCheck(CreateProcedureFacts(procedure), input.Local.Server == ServerState.Primary);
                     break;
                 case CopyStep.Replace(var procedure): _copy.StartReplacement(CreateProcedureFacts(procedure)); break;
                 case CopyStep.Adopt or CopyStep.PutBack: _copy.EndReplacement(step is CopyStep.Adopt); break;

@@ -12,8 +12,8 @@ namespace Ocf.PostgreSql;
 /// the goal that they set for the keeper. Each action blocks on its own thread until the keeper has reached that goal.
 /// </summary>
 /// <remarks>
-/// The keeper works in rounds: in each it observes its server and takes one step towards the goal. The goal is to be the
-/// primary while there is a promotion "attempt", and a standby otherwise. A promote action begins an attempt. The
+/// The keeper works in rounds: in each it observes its server and takes one step towards the goal. The goal is to be
+/// the primary while there is a promotion "attempt", and a standby otherwise. A promote action begins an attempt. The
 /// keeper reads the attempt in <see cref="BeginRound"/>, and either makes its server the primary or calls
 /// <see cref="Decline"/>. A successful attempt lasts until the next demote action. <see cref="BeginRound"/> also wakes
 /// the blocked actions, which then test what the keeper saw in that round.

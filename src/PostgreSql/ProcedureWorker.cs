@@ -101,7 +101,8 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
         if (isCheckOutdated) EndCheck();
 
         // A restore needs its files until the stage Following, in which it only waits for the standbys to stream.
-        var isRestoring = procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restoreOnDisk?.Procedure;
+        var isRestoring =
+            procedure is { Stage: < DatabaseStage.Following } && procedure.Id == _restoreOnDisk?.Procedure;
         // Failure is null while the work runs, empty after a success, and otherwise the error.
         var isWorkRunning = Work is { Failure: null };
         if (_restoreOnDisk is not null && !isRestoring && !isWorkRunning) DiscardRestore();
@@ -109,8 +110,8 @@ internal sealed class ProcedureWorker(ServerPaths paths, ManagedServer server, N
     }
 
     /// <summary>
-    /// Writes the permit file, or deletes it if there is nothing to permit. The agent refuses a change of the resource's
-    /// parameters to another major version, unless this file names that version.
+    /// Writes the permit file, or deletes it if there is nothing to permit. The agent refuses a change of the
+    /// resource's parameters to another major version, unless this file names that version.
     /// </summary>
     private void UpdatePermitFile(DatabaseRecord record)
     {

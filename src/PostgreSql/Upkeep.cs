@@ -136,7 +136,8 @@ internal sealed class Upkeep(ServerPaths paths, ManagedServer server, ClusterLin
         // While another copy is being rewound or copied from this primary, the primary may have to make the replication
         // role a superuser, and to hide lost+found from the base backup.
         var members = context.GetNodesMatching(name => cluster.Membership.Members.Any(each => each.Name == name));
-        var repairAccess = new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
+        var repairAccess =
+            new RepairAccess(paths, [.. cluster.State?.ReportsOf(members).Select(each => each.Copy) ?? []]);
         if (isPrimary) login?.EnsureRole(query, repairAccess.NeedsSuperuser(query));
         repairAccess.HideOrRestoreLostAndFound(isPrimary);
 

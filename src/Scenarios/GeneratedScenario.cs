@@ -7,11 +7,14 @@ namespace Ocf.Scenarios;
 /// YAML tree, which is then read like any other. The reader therefore validates each generated cluster, and all later
 /// stages see a plain scenario.
 /// </summary>
-/// <param name="clusterGenerator">The parsed <c>drawn</c> section, whose <c>Draw</c> generates the YAML of a cluster.</param>
+/// <param name="clusterGenerator">
+/// The parsed <c>drawn</c> section, whose <c>Draw</c> generates the YAML of a cluster.
+/// </param>
 /// <param name="file">The YAML tree of the scenario file.</param>
 /// <param name="source">The text of the file, for error messages.</param>
 /// <param name="testbed">The vocabulary that the scenario may use, or null for the standard testbed.</param>
-internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw clusterGenerator, SourceText source, Testbed? testbed)
+internal sealed class GeneratedScenario(
+    YamlMapping file, ClusterDraw clusterGenerator, SourceText source, Testbed? testbed)
 {
     /// <summary>
     /// Reads the scenario, and validates the rest of the file against both the largest and the smallest cluster that a
@@ -30,7 +33,8 @@ internal sealed class GeneratedScenario(YamlMapping file, ClusterDraw clusterGen
     }
 
     /// <summary>The optional features, such as workloads, that a seed may add to the scenario.</summary>
-    private IReadOnlyList<Feature> Features => clusterGenerator.HasEverything ? (testbed ?? StandardTestbed.Testbed).Features : [];
+    private IReadOnlyList<Feature> Features =>
+        clusterGenerator.HasEverything ? (testbed ?? StandardTestbed.Testbed).Features : [];
 
     /// <summary>Generates the scenario's YAML for a seed, from a reference architecture or a random cluster.</summary>
     public ScenarioDraft CreateDraft(ulong seed)

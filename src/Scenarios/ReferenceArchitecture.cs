@@ -20,7 +20,8 @@ internal sealed class ReferenceArchitecture
 
     private static readonly ReferenceArchitecture[] All =
     [
-        .. from embeddedFileName in typeof(ReferenceArchitecture).Assembly.GetManifestResourceNames().Order(StringComparer.Ordinal)
+        .. from embeddedFileName in typeof(ReferenceArchitecture).Assembly.GetManifestResourceNames()
+            .Order(StringComparer.Ordinal)
            where embeddedFileName.StartsWith(ResourceNamePrefix, StringComparison.Ordinal)
            select new ReferenceArchitecture(embeddedFileName),
     ];
@@ -30,7 +31,8 @@ internal sealed class ReferenceArchitecture
 
     private ReferenceArchitecture(string embeddedFileName)
     {
-        using var stream = typeof(ReferenceArchitecture).Assembly.GetManifestResourceStream(embeddedFileName) ?? Stream.Null;
+        using var stream =
+            typeof(ReferenceArchitecture).Assembly.GetManifestResourceStream(embeddedFileName) ?? Stream.Null;
         // The samples call their address "vip", but the scenario file may refer to a cluster resource named "g1".
         var text = new StreamReader(stream).ReadToEnd().Replace("vip", "g1", StringComparison.Ordinal);
         _cluster = ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), embeddedFileName).Value?.Cluster

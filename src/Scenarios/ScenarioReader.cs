@@ -64,11 +64,13 @@ public static class ScenarioReader
         if (values.Mapping(clusterNode, "'cluster'") is not { } cluster) return null;
         var clusterReader = new ClusterReader(values, testbed.Components);
         if (clusterReader.Read(cluster, name, isRealCluster: false) is not { } clusterParts) return null;
-        clusterParts = clusterParts with { Configuration = SimulatedCluster.WithActualFenceScopes(clusterParts.Configuration) };
+        clusterParts =
+            clusterParts with { Configuration = SimulatedCluster.WithActualFenceScopes(clusterParts.Configuration) };
         var testbedWithoutPlugins = testbed;
         testbed = WithPlugins(testbed, clusterParts, values, cluster.Mapping.Place);
         var names = new ConditionNames(clusterParts.Configuration, stepIds, testbed.Facts);
-        var otherCluster = OtherClusterReader.Read(values, otherNode, cluster.Mapping, clusterParts.Configuration, testbed);
+        var otherCluster =
+            OtherClusterReader.Read(values, otherNode, cluster.Mapping, clusterParts.Configuration, testbed);
         var context = new ScenarioReadContext(values, clusterParts.Configuration, names, testbed.Verbs)
         {
             CheckEdit = new ClusterEdits(clusterParts.Configuration, cluster.Mapping).Check,
@@ -79,7 +81,8 @@ public static class ScenarioReader
         var steps = new StepReader(context).Read(values.List(stepsNode, "'steps'"));
         var expect = new ExpectationsReader(context, testbed, workloads, steps).Read(expectNode);
         return new Scenario(
-            values.Source.FileName, name, summary, tags, seeds, limit, outcome, clusterParts.Configuration, clusterParts.Devices,
+            values.Source.FileName, name, summary, tags, seeds, limit, outcome, clusterParts.Configuration,
+            clusterParts.Devices,
             network, clusterParts.Clocks, steps, expect)
         {
             Testbed = testbed,
@@ -93,7 +96,8 @@ public static class ScenarioReader
     }
 
     /// <summary>Extends the testbed with the vocabulary and invariants of the plug-ins that the cluster runs.</summary>
-    private static Testbed WithPlugins(Testbed testbed, ClusterParts clusterParts, ValueReader values, Place clusterPlace)
+    private static Testbed WithPlugins(
+        Testbed testbed, ClusterParts clusterParts, ValueReader values, Place clusterPlace)
     {
         if (clusterParts.Plugins.Count == 0) return testbed;
         try

@@ -70,7 +70,8 @@ internal sealed class DatabaseResourceReader(ValueReader values, NodeNames nodes
         return group with { Scores = scores };
     }
 
-    private YamlScalar? FindParameter(string key) => (resourceYaml.Find("params") as YamlMapping)?.Find(key) as YamlScalar;
+    private YamlScalar? FindParameter(string key) =>
+        (resourceYaml.Find("params") as YamlMapping)?.Find(key) as YamlScalar;
 
     private Place PlaceOf(string parameter) => FindParameter(parameter)?.Place ?? resourceYaml.Place;
 

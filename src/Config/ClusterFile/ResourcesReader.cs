@@ -89,7 +89,8 @@ internal sealed class ResourcesReader(
         reader.Finish();
         if (clone is not null) resources = resources.ConvertAll(resource => resource with { CloneOptions = clone });
         group = group with { Index = _groups.Count, Id = id, Members = resources, Scores = scores };
-        AddGroup(reader, isGloballyUnique, new DatabaseResourceReader(values, nodes, reader.Mapping).ValidateAndRestrictNodes(group));
+        AddGroup(reader, isGloballyUnique,
+            new DatabaseResourceReader(values, nodes, reader.Mapping).ValidateAndRestrictNodes(group));
     }
 
     /// <summary>Adds the group. A globally unique clone or a bundle is added as one group for each instance.</summary>

@@ -33,7 +33,8 @@ internal static class ScopeCheck
         foreach (var node in cluster.AllNodes)
         foreach (var level in cluster.LevelsOf(node))
         {
-            var uncovered = cluster.Resources.ExceptBy(level.Devices.SelectMany(GetCoveredResources), each => each.Index);
+            var uncovered =
+                cluster.Resources.ExceptBy(level.Devices.SelectMany(GetCoveredResources), each => each.Index);
             // A resource that may run on all nodes at once, and has no promoted role, needs no isolation.
             var atRisk = uncovered.Where(each => each.MaxActive < cluster.AllNodes.Count || each.IsPromotable);
             foreach (var resource in atRisk)

@@ -30,7 +30,8 @@ internal static class CommandedModes
     public static string PreserveModes(string runningFile, string file)
     {
         var unmarkedModes = FindMarkedModes(runningFile).Except(FindMarkedModes(file));
-        var omittedModes = unmarkedModes.Where(mode => ReadMode(mode, runningFile) == true && ReadMode(mode, file) is null);
+        var omittedModes =
+            unmarkedModes.Where(mode => ReadMode(mode, runningFile) == true && ReadMode(mode, file) is null);
         return omittedModes.Aggregate(file, (text, mode) => WithMarker(WithMode(text, mode, true), mode));
     }
 

@@ -30,7 +30,8 @@ internal sealed record MayExist(FileEdit Creation) : FileEdit
         if (ReadSettings(Recreate(file)) is not { } settings) return fault;
         // Keep only the settings that are in exactly one of the two files.
         settings.SymmetricExceptWith(ReadSettings(file) ?? []);
-        var differingPaths = string.Join(", ", settings.Select(each => each.Path).Distinct().Order(StringComparer.Ordinal));
+        var differingPaths =
+            string.Join(", ", settings.Select(each => each.Path).Distinct().Order(StringComparer.Ordinal));
         return differingPaths == "" ? null : fault with { Text = $"{fault.Text}. It differs in {differingPaths}" };
     }
 

@@ -214,7 +214,8 @@ internal sealed class AlertBroker(ComponentContext context) : IComponent, IFindi
         if (_monitorCall is not { } call) return;
         var cluster = context.Configuration;
         var self = context.Self;
-        var assigned = new AlertsAssigned(cluster.Name, cluster.NameOf(self), self.Index, context.IsRemote, [.. Targets]);
+        var assigned =
+            new AlertsAssigned(cluster.Name, cluster.NameOf(self), self.Index, context.IsRemote, [.. Targets]);
         effects.Answer(call, assigned, isLast: false);
     }
 }

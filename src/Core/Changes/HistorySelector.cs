@@ -47,7 +47,8 @@ internal sealed class HistorySelector(ChangeContext context)
     /// to serve this node's.
     /// </summary>
     private bool MustYieldToRival =>
-        context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isOwnHistoryInService && !_startEvent.HasStoodDown;
+        context.Rivals is { Serving.IsEmpty: false, IsOwnServed: false } && !_isOwnHistoryInService
+            && !_startEvent.HasStoodDown;
 
     public void Step(in Input input, Effects effects)
     {
@@ -148,8 +149,8 @@ internal sealed class HistorySelector(ChangeContext context)
 
     /// <summary>
     /// Whether the cluster file carries a revision number from another history than that of the peer, whose cluster id
-    /// is <paramref name="peerClusterId"/>. That happens if the data directory was emptied but the file was kept. The number
-    /// would keep the node from applying the cluster's revision, which may be lower.
+    /// is <paramref name="peerClusterId"/>. That happens if the data directory was emptied but the file was kept. The
+    /// number would keep the node from applying the cluster's revision, which may be lower.
     /// </summary>
     private bool HasForeignRevision(ulong peerClusterId)
     {

@@ -32,9 +32,11 @@ internal sealed class ColocationConflictFinder(
                 yield return conflict;
         // A node has one instance of a clone, and an instance has one role. So the promoted and unpromoted roles are
         // apart without any constraint. Check that for each unpromoted role that a mandatory colocation names.
-        foreach (var colocation in cluster.Colocations.Where(colocation => ForcesTogether(colocation, NodeNameAttribute)))
+        foreach (var colocation in cluster.Colocations
+            .Where(colocation => ForcesTogether(colocation, NodeNameAttribute)))
         {
-            foreach (var (id, role) in new[] { (colocation.Dependent, colocation.DependentRole), (colocation.Primary, colocation.PrimaryRole) })
+            foreach (var (id, role) in new[] { (colocation.Dependent, colocation.DependentRole),
+                (colocation.Primary, colocation.PrimaryRole) })
             {
                 if (role != Role.Unpromoted) continue;
                 // Instance is set for an instance of a globally unique clone, of which a node may run several.

@@ -39,7 +39,8 @@ internal sealed record ConstraintConflict(string Constraint, bool IsCertain, Fun
         var wasCertainByConstraint = new SortedDictionary<string, bool>(StringComparer.Ordinal);
         foreach (var each in FindAll(current)) wasCertainByConstraint.TryAdd(each.Constraint, each.IsCertain);
         return conflicts.Where(
-            each => !wasCertainByConstraint.TryGetValue(each.Constraint, out var wasCertain) || (each.IsCertain && !wasCertain));
+            each => !wasCertainByConstraint.TryGetValue(each.Constraint, out var wasCertain)
+                || (each.IsCertain && !wasCertain));
     }
 
     public static string Describe(OrderConstraint order) => $"the order '{order.Id}'";

@@ -21,13 +21,15 @@ public readonly partial record struct Setting(
     public const int MaxText = 800;
 
     /// <summary>The value as shown in a log or to an administrator: a password or other secret is masked.</summary>
-    public string Shown => IsAlertSecret || (IsParameter && Secrets.IsSecret(LastPathSegment, Value)) ? Secrets.MaskText : Value;
+    public string Shown =>
+        IsAlertSecret || (IsParameter && Secrets.IsSecret(LastPathSegment, Value)) ? Secrets.MaskText : Value;
 
     /// <summary>
     /// The value as shown in the status. Readers of the status may lack the right to read the configuration, so every
     /// parameter is masked unless it is known to be harmless.
     /// </summary>
-    internal string ValueForStatus => IsParameter && !Secrets.IsHarmless(LastPathSegment, Value) ? Secrets.MaskText : Shown;
+    internal string ValueForStatus =>
+        IsParameter && !Secrets.IsHarmless(LastPathSegment, Value) ? Secrets.MaskText : Shown;
 
     private string LastPathSegment => Path[(Path.LastIndexOf('.') + 1)..];
 

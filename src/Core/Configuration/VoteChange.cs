@@ -58,7 +58,9 @@ public static class VoteChange
                 var ifOnNewSide =
                     maxNewVotes[oldVotes] == Impossible ? Impossible : maxNewVotes[oldVotes] + NewVotesOf(nodeIndex);
                 var ifOnOldSide =
-                    oldVotes >= OldVotesOf(nodeIndex) && OldVotesOf(nodeIndex) > 0 ? maxNewVotes[oldVotes - OldVotesOf(nodeIndex)] : Impossible;
+                    oldVotes >= OldVotesOf(nodeIndex) && OldVotesOf(nodeIndex) > 0
+                        ? maxNewVotes[oldVotes - OldVotesOf(nodeIndex)]
+                        : Impossible;
                 maxNewVotes[oldVotes] = Math.Max(ifOnNewSide, ifOnOldSide);
             }
         }

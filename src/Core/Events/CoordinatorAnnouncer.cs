@@ -23,7 +23,8 @@ namespace Ocf.Events;
 /// <param name="node">This node.</param>
 /// <param name="topics">This node's copy of the topics.</param>
 /// <param name="nodeAnnouncements">Tracks the liveness of the nodes, and creates the announcements about it.</param>
-internal sealed class CoordinatorAnnouncer(ComponentContext node, TopicReaders topics, NodeAnnouncements nodeAnnouncements)
+internal sealed class CoordinatorAnnouncer(
+    ComponentContext node, TopicReaders topics, NodeAnnouncements nodeAnnouncements)
 {
     private const int MaxRecentViews = 64;
 

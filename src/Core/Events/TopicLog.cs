@@ -244,7 +244,8 @@ internal sealed class TopicLog
         var isHeadNeeded = isCreated || hasBeenUsed || isInternal;
         var searchStarts =
             _searchStartByPriority is null ? default : new OldestEvents(_searchStartByPriority).Pack(_state.Writer);
-        var head = new TopicHead(_lastNumber, _countByPriority, _isRemoved, _generation, searchStarts).Pack(_state.Writer);
+        var head =
+            new TopicHead(_lastNumber, _countByPriority, _isRemoved, _generation, searchStarts).Pack(_state.Writer);
         if (isHeadNeeded && head != _state.Find(_topicKey)?.Data) PutNumber(_topicKey, _lastNumber, head);
         return new StateResult(StateOutcome.Done, number);
     }

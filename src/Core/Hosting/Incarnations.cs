@@ -53,7 +53,9 @@ internal static class Incarnations
     public static ulong ChooseNext(ulong lastIncarnation, ulong clockGuess, ulong entropy)
     {
         var isClockUsable = clockGuess > 1 && clockGuess >= lastIncarnation;
-        return isClockUsable ? Math.Max(clockGuess, lastIncarnation + 1) : lastIncarnation + 1 + entropy % MaxRandomStep;
+        return isClockUsable
+            ? Math.Max(clockGuess, lastIncarnation + 1)
+            : lastIncarnation + 1 + entropy % MaxRandomStep;
     }
 }
 

@@ -124,7 +124,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         {
             // Explain why locks are not granted, but only if a client is waiting for one.
             if (WaitingCount == 0) return [];
-            if (!AbsentLockHolders.IsEmpty) return [AwaitsFencingFinding.Of(string.Join(' ', NamesOf(AbsentLockHolders)))];
+            if (!AbsentLockHolders.IsEmpty)
+                return [AwaitsFencingFinding.Of(string.Join(' ', NamesOf(AbsentLockHolders)))];
             return _lease.MayClientsHold ? [] : [AwaitsLeaseFinding.Of()];
         }
     }
@@ -283,7 +284,8 @@ public sealed class LockManager : IComponent, IDescribed, IFindingSource, IBackl
         var mustForgetValues = _clients.IsLeaving || !_lease.MayClientsHold;
         var inheritedValues = mustForgetValues ? [] : _viewState?.ValuesForNextView ?? [];
         _delegatedNames.Clear();
-        _viewState = new LockViewState(view, inheritedValues, _outbox, _delegatedNames, _context.Configuration.Timing.Join);
+        _viewState =
+            new LockViewState(view, inheritedValues, _outbox, _delegatedNames, _context.Configuration.Timing.Join);
         _pendingRequests.StartView(view, now, effects);
         _purges.AbortAll(effects);
         _listQueries.Begin(view, effects);

@@ -35,7 +35,8 @@ public static class LifeSettings
         // The strict result stands if a node may run an earlier release, if a plug-in may rely on the restarts of such
         // a release, or if the change renumbers nodes or takes the majority from the current members.
         var usesStrictRules =
-            level < FeatureLevel.ChangesInView || HasPlugin(current) || RenumbersNodes(current, next) || WouldLoseMajority(current, next);
+            level < FeatureLevel.ChangesInView || HasPlugin(current) || RenumbersNodes(current, next)
+                || WouldLoseMajority(current, next);
         if (usesStrictRules) return paths;
 
         // The test is made in both directions, because a node or device may exist in only one of the configurations.
@@ -47,7 +48,8 @@ public static class LifeSettings
     /// Whether a setting for which the strict rules demand a restart can change in a running node after all. The
     /// "remaining" nodes are those that both configurations have. Their fence devices must stay the same.
     /// </summary>
-    private static bool CanChangeWithoutRestart(string path, ClusterConfiguration configuration, ClusterConfiguration other)
+    private static bool CanChangeWithoutRestart(
+        string path, ClusterConfiguration configuration, ClusterConfiguration other)
     {
         var remainingNodes = configuration.AllNodes & other.AllNodes;
 
@@ -107,7 +109,8 @@ public static class LifeSettings
         ClusterConfiguration current, ClusterConfiguration next)
     {
         var paths = new SortedSet<string>(StringComparer.Ordinal);
-        var nodeChangeNeedsRestart = DoesNodeChangeNeedRestart(current, next) || DoesNodeChangeNeedRestart(next, current);
+        var nodeChangeNeedsRestart =
+            DoesNodeChangeNeedRestart(current, next) || DoesNodeChangeNeedRestart(next, current);
         AddRestartSettings(current, next, nodeChangeNeedsRestart, paths);
         AddRestartSettings(next, current, nodeChangeNeedsRestart, paths);
         var haveSamePlugins = current.Plugins?.Folder == next.Plugins?.Folder

@@ -129,7 +129,8 @@ internal sealed class NodeFindings(HostFacts host)
         }
         return chosenByPosition.Count == allFindings.Length
             ? allFindings
-            : [.. chosenByPosition.Values, MoreFindings.Of($"{allFindings.Length - chosenByPosition.Count}") with { Node = LocalNodeName }];
+            : [.. chosenByPosition.Values,
+                MoreFindings.Of($"{allFindings.Length - chosenByPosition.Count}") with { Node = LocalNodeName }];
     }
 
     private static int SizeOf(Finding finding) =>

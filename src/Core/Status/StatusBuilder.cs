@@ -118,7 +118,8 @@ public sealed class StatusBuilder
         [
             .. from resource in _cluster.Resources
                where resource.IsDatabase
-               select DatabaseCopies.Create(resource, overview.PartialSituation, node => GetStateOn(node, resource.Index))
+               select DatabaseCopies.Create(
+                   resource, overview.PartialSituation, node => GetStateOn(node, resource.Index))
                    .Summarize(),
         ];
 

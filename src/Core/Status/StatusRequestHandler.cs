@@ -86,7 +86,9 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
         {
             var waitingRequest = _waiting.Dequeue();
             Invariant.That(waitingRequest.Round <= overview.RoundCount);
-            var silentPeers = waitingRequest.Request is GetHealthFacts ? Exchange.GetPeersSilentSince(waitingRequest.Arrivals) : NodeSet.Empty;
+            var silentPeers = waitingRequest.Request is GetHealthFacts
+                ? Exchange.GetPeersSilentSince(waitingRequest.Arrivals)
+                : NodeSet.Empty;
             if (!silentPeers.IsEmpty) Exchange.RequestReports(now, silentPeers, effects);
             var hasAllReports = HasReportsAfter(waitingRequest.Round) && silentPeers.IsEmpty;
             // The oldest requests come first, so they are the ones beyond the limit.
@@ -134,7 +136,8 @@ internal sealed class StatusRequestHandler(ManagerView view, ClusterOverview ove
 
         var builder = new StatusBuilder(request.Host, view.Configuration, overview.Reports.Reported);
         var facts = request is GetHealthFacts
-            ? builder.ReadFacts(Exchange.GetReportsSince(reportCountAtArrival), Exchange.GetPeersSilentSince(reportCountAtArrival)).Split()
+            ? builder.ReadFacts(Exchange.GetReportsSince(reportCountAtArrival),
+                Exchange.GetPeersSilentSince(reportCountAtArrival)).Split()
             : [];
         Send(request, [.. builder.Read(status, now).Split(), .. facts], effects);
     }

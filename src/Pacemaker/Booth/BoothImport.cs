@@ -115,7 +115,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
     {
         if (options.FindLast(each => each.Key == "mode")?.Value is "manual" or "MANUAL")
         {
-            AddRemark(nameSetting, Cosmetic, $"the manual ticket {ticket.Id} needs no arbiters, so its options are left out");
+            AddRemark(
+                nameSetting, Cosmetic, $"the manual ticket {ticket.Id} needs no arbiters, so its options are left out");
             return;
         }
 
@@ -134,7 +135,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         var writtenExpire = ReadTime("expire", DefaultExpire, minimum: default, reason: "");
         var renewal = ReadTime("renewal-freq", writtenExpire / 2, oneSecond, "that is the least");
         var expire =
-            ReadTime("expire", DefaultExpire, renewal + coordinatorChangeTime, "a lease must outlast a change of coordinator");
+            ReadTime("expire", DefaultExpire, renewal + coordinatorChangeTime,
+                "a lease must outlast a change of coordinator");
         ticket = ticket with { Expire = expire, RenewalFreq = renewal };
         if (ExplainWhyNotArbitrable(ticket) is { } obstacle)
         {
@@ -144,7 +146,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
 
         foreach (var each in _cluster.Tickets.Where(HasUnsupportedLossPolicy))
             AddRemark(
-                nameSetting, Fencing, $"loss-policy={each.LossPolicy} of '{each.Id}' became 'stop': arbiters rely on that");
+                nameSetting, Fencing,
+                $"loss-policy={each.LossPolicy} of '{each.Id}' became 'stop': arbiters rely on that");
         var acquireAfter = ReadTime(
             "acquire-after", defaultValue: default, TicketsText.GetMinAcquireAfter(ticket, updatedCluster).Time,
             "a site may need that long to stop the resources; use the longest value at all sites");
@@ -168,7 +171,8 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
             }
 
             if (time >= minimum) return time;
-            AddRemark(setting ?? nameSetting, Operation, $"{key} of {nameSetting.Value} became {TimeText.Write(minimum)}: {reason}");
+            AddRemark(setting ?? nameSetting, Operation,
+                $"{key} of {nameSetting.Value} became {TimeText.Write(minimum)}: {reason}");
             return minimum;
         }
     }

@@ -74,7 +74,8 @@ internal sealed partial class CrmLexer(string text, int firstLineNumber = 1)
     private CibWord ReadRestOfLine()
     {
         var word = new CibWord(
-            RestOfLine.TrimEnd().TrimEnd('\\').ToString(), _lineIndex + firstLineNumber, _position + 1, UnquotedLength: 0);
+            RestOfLine.TrimEnd().TrimEnd('\\').ToString(), _lineIndex + firstLineNumber, _position + 1,
+            UnquotedLength: 0);
         // Advance by at least one character. The word is empty if only backslashes remain, and the caller would then
         // loop forever.
         _position += Math.Max(1, word.Text.Length);

@@ -137,8 +137,10 @@ internal static class CrmLinker
             var uniquePairWithName = byName[id].Count() == 1 ? byName[id] : [];
             var candidates = elementsWithId.Concat(elementsWithId.Elements()).Concat(uniquePairWithName);
             // The target must be of the same kind as the referring element, and must not be a reference itself.
-            var target = candidates.FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
-                ?? throw word.Fault($"the text does not define '{id}'; use the output of 'cibadmin --query' instead");
+            var target =
+                candidates.FirstOrDefault(each => each.Name == element.Name && each.Attribute("id-ref") is null)
+                    ?? throw word.Fault(
+                        $"the text does not define '{id}'; use the output of 'cibadmin --query' instead");
             if (GetId(target) == "") target.SetAttributeValue("id", $"{id}-{target.Name}");
             reference.Value = GetId(target);
             var isPairWithOwnName = element.Name == "nvpair" && element.Attribute("name") is not null;

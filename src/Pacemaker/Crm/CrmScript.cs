@@ -42,7 +42,8 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         // Take the commands of a session out of the text. What remains is read as shell commands and prose.
         if (isSession) (_sessionCommands, text) = CrmSession.Split(text);
         var script = new ShellScript(
-            ["crm", "cibadmin"], words => ContainsCrmCall(words) || CrmText.Recognizes(words), ApplyShellCommand, AddRemark);
+            ["crm", "cibadmin"], words => ContainsCrmCall(words) || CrmText.Recognizes(words), ApplyShellCommand,
+            AddRemark);
         script.Read(text, isGuide: isSession);
         ApplySessionCommandsBefore(int.MaxValue);
         HasSkippedCommands |= script.HasSkippedCommands;
@@ -133,15 +134,16 @@ internal sealed partial class CrmScript(CrmParser parser, List<ImportRemark> rem
         NonModifyingCommandPattern().IsMatch($"{words.Keyword.Text} {words.Next?.Text}");
 
     /// <summary>
-    /// Applies one statement, and returns whether it changed the configuration. <paramref name="isAtConfigureLevel"/> says
-    /// whether it was given at the level <c>configure</c>. A change at another level is reported as unsupported.
+    /// Applies one statement, and returns whether it changed the configuration. <paramref name="isAtConfigureLevel"/>
+    /// says whether it was given at the level <c>configure</c>. A change at another level is reported as unsupported.
     /// </summary>
     private bool TryApply(CibStatement words, bool isAtConfigureLevel, bool mayRedefine = false)
     {
         if (LeavesConfigurationUnchanged(words)) return false;
         return TryOrWarn(words.Keyword, () =>
         {
-            var isUnsupported = !isAtConfigureLevel || words.Keyword.Is("delete", "erase", "edit", "load", "rename", "set");
+            var isUnsupported =
+                !isAtConfigureLevel || words.Keyword.Is("delete", "erase", "edit", "load", "rename", "set");
             if (isUnsupported) throw words.Keyword.Fault(UnsupportedCommandMessage);
             parser.Apply(words, mayRedefine);
         });

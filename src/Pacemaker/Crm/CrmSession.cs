@@ -38,7 +38,8 @@ internal static partial class CrmSession
             {
                 var end = FindLastLine(lines, lineIndex) + 1;
                 var level = isOutput ? "configure" : prompt.Groups["level"].Value;
-                foreach (var words in new CrmLexer(string.Join('\n', lines[lineIndex..end]), lineIndex + 1).ReadStatements())
+                foreach (var words in new CrmLexer(string.Join('\n', lines[lineIndex..end]), lineIndex + 1)
+                    .ReadStatements())
                     commands.Enqueue(new(level, [words.Keyword, .. words.TakeAll(_ => true)], isOutput));
                 Array.Fill(lines, "$", lineIndex, end - lineIndex);
                 lineIndex = end - 1;

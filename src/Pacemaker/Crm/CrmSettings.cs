@@ -66,7 +66,8 @@ internal static class CrmSettings
             }
 
             // Having no level is allowed only if the whole statement is empty.
-            if (levelNumber == 0 && (targetAttributes.Length > 0 || words.Next is not null)) throw words.Expected("a fence device");
+            if (levelNumber == 0 && (targetAttributes.Length > 0 || words.Next is not null))
+                throw words.Expected("a fence device");
         }
         while (words.Next is not null);
     }

@@ -49,11 +49,13 @@ internal static partial class CrmText
 
         // If the text calls crm, that call may have added a default monitor which the text does not show. So a missing
         // monitor is reported as an assumption, and the usual check for it is skipped (SkippedChecks below).
-        var primitivesWithoutMonitor = CrmScript.ContainsCrmCall(text) ? FindPrimitivesWithoutMonitor(configuration) : [];
-        remarks.AddRange(primitivesWithoutMonitor.Select(word => new ImportRemark(File: "", word.Line, AssumedNoMonitorMessage)
-        {
-            Impact = ImportImpact.Operation, IsAssumption = true,
-        }));
+        var primitivesWithoutMonitor =
+            CrmScript.ContainsCrmCall(text) ? FindPrimitivesWithoutMonitor(configuration) : [];
+        remarks.AddRange(
+            primitivesWithoutMonitor.Select(word => new ImportRemark(File: "", word.Line, AssumedNoMonitorMessage)
+            {
+                Impact = ImportImpact.Operation, IsAssumption = true,
+            }));
         return new CibText(configuration, remarks)
         {
             IsPartial = isFragment, HasSkippedCommands = script.HasSkippedCommands,

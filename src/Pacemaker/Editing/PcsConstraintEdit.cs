@@ -140,11 +140,13 @@ internal sealed record PcsConstraintEdit(string Kind, IReadOnlyList<string> Word
             if (ConstraintTree.Add(ref file, score.Split(' ')) is { } fault)
                 return fault;
         var requestedConstraints = imported.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToList();
-        if (requestedConstraints is [] && scores is []) return EditFault.Misread("this constrains nothing; check the sets");
+        if (requestedConstraints is [] && scores is [])
+            return EditFault.Misread("this constrains nothing; check the sets");
         if (requestedConstraints is []) return null;
         var existingByName = file.ItemsOf(ConstraintsKey).OfType<YamlMapping>().ToLookup(ConstraintTree.FormatName);
         // Skip the constraints that the file already has with the same settings.
-        var newConstraints = requestedConstraints.FindAll(each => !existingByName[ConstraintTree.FormatName(each)].Any(each.ContentEquals));
+        var newConstraints = requestedConstraints.FindAll(
+            each => !existingByName[ConstraintTree.FormatName(each)].Any(each.ContentEquals));
         // If a remaining constraint has the name of an existing one, their settings differ, which is an error.
         var conflict = newConstraints.Find(each => existingByName.Contains(ConstraintTree.FormatName(each)));
         // It is also an error if all requested constraints exist already, unless MayExist tolerates that.

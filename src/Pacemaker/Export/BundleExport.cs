@@ -23,7 +23,8 @@ internal sealed partial class BundleExport
     {
         _bundle = bundle;
         var runOptions = RunOptionsPattern().Match(GetParameter("run_opts") ?? "").Groups;
-        var ports = runOptions["port"].Captures.Select((each, i) => CreatePortMapping(each.Value.Split(':'), i)).ToList();
+        var ports =
+            runOptions["port"].Captures.Select((each, i) => CreatePortMapping(each.Value.Split(':'), i)).ToList();
         var storageMappings =
             runOptions["folder"].Captures.Select((each, i) => CreateStorageMapping(each.Value.Split(':'), i)).ToList();
         XElement[] parts =

@@ -44,7 +44,8 @@ internal static class ResourceExport
         // Wildcard patterns for NAME=VALUE, separated by spaces.
         var omittedPatterns = "quorum-scope=* requires=network promotable=false promoted-max=0 clone-min=0 "
             + $"clone-max={cluster.AllNodes.Count}" + (resource.Kind == ResourceKind.Group ? " ordered=true" : "");
-        var exported = GetMetaAttributes(resource).Where(each => !Leftovers.Matches(omittedPatterns, $"{each.Name}={each.Value}"));
+        var exported =
+            GetMetaAttributes(resource).Where(each => !Leftovers.Matches(omittedPatterns, $"{each.Name}={each.Value}"));
         return resource with
         {
             Meta = [ExportedCluster.CreateBlock(exported)],

@@ -20,7 +20,8 @@ internal sealed class CibPlaces
         var constraintsByElementName = files.Constraints.ToLookup(each => each.Name.LocalName);
 
         // The model lists orders and colocations in the order of their elements, so they are matched by position.
-        foreach (var (order, element) in input.Orders.Zip(constraintsByElementName["rsc_order"])) _elementsByConstraint[order] = element;
+        foreach (var (order, element) in input.Orders.Zip(constraintsByElementName["rsc_order"]))
+            _elementsByConstraint[order] = element;
         foreach (var (colocation, element) in input.Colocations.Zip(constraintsByElementName["rsc_colocation"]))
             _elementsByConstraint[colocation] = element;
         // One element with a pattern or sets becomes several locations, which keep its id.

@@ -41,7 +41,8 @@ internal sealed class Attributes
             // A rule about nodes or time cannot be evaluated once and for all. The pairs of its set stay unmarked, so
             // the ledger reports them.
             if (block.Rule is not null && !IsStatic(block.Rule)) continue;
-            List<CibElement> sources = ledger.FindElement(block) is { } set ? AttributeReader.GetPairsWithValue(set) : [];
+            List<CibElement> sources =
+                ledger.FindElement(block) is { } set ? AttributeReader.GetPairsWithValue(set) : [];
             // The pairs of a set whose rule does not match this object have no effect on it.
             if (block.Rule is not null && !context.IsSatisfied(block.Rule)) sources.ForEach(ledger.MarkOverridden);
             else _pairs.AddRange(
@@ -174,7 +175,8 @@ internal sealed class Attributes
     {
         Consume(name);
         if (FindPairs(name).Take(1).ToList() is not [var pair]) return;
-        _ledger.Add(pair.Source, impact, $"{ImportLedger.DescribeSetting(pair.Name, pair.Value, pair.Source)} {outcome}");
+        _ledger.Add(
+            pair.Source, impact, $"{ImportLedger.DescribeSetting(pair.Name, pair.Value, pair.Source)} {outcome}");
     }
 
     /// <summary>Returns the pairs with this name or its aliases: by alias, and then by precedence.</summary>

@@ -49,7 +49,8 @@ internal sealed class ClusterImport(
         var members = _nodes.All.Where(node => !node.IsRemote).ToList();
         var properties = PropertyImport.Translate(_clusterOptions, new Attributes(ledger, input.ResourceDefaults));
         var operations = new OperationImport(
-            input.OperationDefaults, _clusterOptions.Consume("default-action-timeout", CibValue.ParseTimeout), properties,
+            input.OperationDefaults, _clusterOptions.Consume("default-action-timeout", CibValue.ParseTimeout),
+            properties,
             ledger);
         var resources = new ResourceImport(input, _nodes, properties, operations, ledger);
         // Connections to remote nodes and fence devices are resources in Pacemaker, but not in Ocf.
@@ -132,7 +133,8 @@ internal sealed class ClusterImport(
     private (QuorumOptions Quorum, string Description) GuessQuorum(int memberCount)
     {
         if (memberCount != 2) return (new QuorumOptions(), "one vote for each node");
-        var isDisklessSbd = SbdImport.IsDiskless(_clusterOptions) && input.Resources.All(each => !SbdImport.UsesSbdDisk(each));
+        var isDisklessSbd =
+            SbdImport.IsDiskless(_clusterOptions) && input.Resources.All(each => !SbdImport.UsesSbdDisk(each));
         return isDisklessSbd
             ? (new QuorumOptions { AutoTieBreaker = new([WitnessOptions.Lowest]) }, "auto_tie_breaker")
             : (QuorumOptions.Exactly(twoNode: true, waitForAll: true), "two_node");

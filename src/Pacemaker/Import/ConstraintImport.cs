@@ -399,7 +399,8 @@ internal sealed class ConstraintImport(
     /// </summary>
     private (string Id, string Name)[]? ResolveSide(string id, bool needsRoles)
     {
-        if (resources.NameOf(id) is not { } name || ExpandInstances(name, needsRoles) is not { } instanceNames) return null;
+        if (resources.NameOf(id) is not { } name || ExpandInstances(name, needsRoles) is not { } instanceNames)
+            return null;
         if (needsRoles) return [(instanceNames[0], name)];
         return Array.ConvertAll(instanceNames, part => (part, part));
     }

@@ -34,7 +34,8 @@ internal sealed class DeviceImport(
 
     /// <summary>How to replace the resource's agent, or null if it is not a legacy agent.</summary>
     private readonly LegacyAgent? _legacyAgent = LegacyAgent.Find(resourcePath[0].Type);
-    private readonly Attributes _meta = new(ledger, resourcePath.Select(each => each.Meta)) { Impact = ImportImpact.Fencing };
+    private readonly Attributes _meta =
+        new(ledger, resourcePath.Select(each => each.Meta)) { Impact = ImportImpact.Fencing };
 
     private readonly Attributes _parameters =
         new(ledger, resourcePath.Select(each => each.Parameters)) { Impact = ImportImpact.Fencing };
@@ -53,7 +54,9 @@ internal sealed class DeviceImport(
     /// <param name="sbd">Completes a watchdog or poison pill device.</param>
     public FencingDevice? Translate(bool isRebootRequested, NodeSet likelyTarget, SbdImport sbd)
     {
-        var agent = SbdImport.UsesSbdDisk(resourcePath[0]) ? FencingDevice.PoisonPillAgent : _legacyAgent?.Agent ?? resourcePath[0].Type;
+        var agent = SbdImport.UsesSbdDisk(resourcePath[0])
+            ? FencingDevice.PoisonPillAgent
+            : _legacyAgent?.Agent ?? resourcePath[0].Type;
         if (_meta.Consume("target-role", CibValue.ParseRole) == Role.Stopped) return Omit("it is disabled");
         if (!agent.StartsWith("fence_", StringComparison.Ordinal) || agent == "fence_legacy")
             return Omit($"no fence agent is known to replace {agent}; add a device with a fence_* agent");
@@ -81,7 +84,9 @@ internal sealed class DeviceImport(
         device = WithAction(device, isRebootRequested);
         device = device with { Targets = ImportTargets(device, hostMap, likelyTarget) };
         device = WithDelays(device);
-        return device.IsWatchdog ? sbd.CompleteDevice(device, resourcePath[0], _parameters) : WithHostMap(device, hostMap);
+        return device.IsWatchdog
+            ? sbd.CompleteDevice(device, resourcePath[0], _parameters)
+            : WithHostMap(device, hostMap);
     }
 
     private FencingDevice? Omit(string reason)
@@ -137,7 +142,8 @@ internal sealed class DeviceImport(
             && !new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
 
         // A reboot is allowed unless the device's action is explicitly a power-off (false). Null means not set.
-        var deviceAllowsReboot = hasCustomRebootAction || _parameters.Consume($"{RebootAction}|action", ParseRebootAction) != false;
+        var deviceAllowsReboot =
+            hasCustomRebootAction || _parameters.Consume($"{RebootAction}|action", ParseRebootAction) != false;
         var timeoutNames = isRebootRequested && deviceAllowsReboot
             ? "pcmk_reboot_timeout|pcmk_off_timeout"
             : "pcmk_off_timeout|pcmk_reboot_timeout";
@@ -156,7 +162,8 @@ internal sealed class DeviceImport(
             .Split([' ', ',', ';', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries);
         string[] namedHosts = [.. listedHosts.Concat(hostMap.Select(entry => entry.Node))];
         // The host list may also name plugs, so report only a name that is neither a node nor a plug.
-        foreach (var name in namedHosts.Where(each => nodes.Find(each) is null && hostMap.All(entry => entry.Plug != each)))
+        foreach (var name in namedHosts.Where(
+            each => nodes.Find(each) is null && hostMap.All(entry => entry.Plug != each)))
             ledger.Add(_id, ImportImpact.Fencing, $"the target {name} of {_id} is left out: no node has that name");
         // With pcmk_host_check=none, Pacemaker assumes that the device can fence any node.
         var fencesAll = _parameters.Consume<bool>("pcmk_host_check", ParseIsHostCheckOff) == true;
@@ -227,10 +234,13 @@ internal sealed class DeviceImport(
 
         // Ocf's plain delay belongs to the node that fences. It is equivalent to Pacemaker's delays if each node would
         // wait equally long for all of its targets. So collect the distinct delays that each fencing node would have.
-        var delaysByFencingNode = nodes.Ids.Select(node => (device.Targets - node).Select(each => delaysByTarget[each.Index]).Distinct());
+        var delaysByFencingNode =
+            nodes.Ids.Select(node => (device.Targets - node).Select(each => delaysByTarget[each.Index]).Distinct());
         return delaysByFencingNode.All(delays => delays.Count() <= 1)
-            ? device with { DelayMax = maxDelay, Delays = [.. delaysByFencingNode.Select(delays => delays.FirstOrDefault())] }
-            : device with { DelayMax = maxDelay, Delays = new TimeSpan[delaysByTarget.Length], TargetDelays = delaysByTarget };
+            ? device with { DelayMax = maxDelay,
+                Delays = [.. delaysByFencingNode.Select(delays => delays.FirstOrDefault())] }
+            : device with { DelayMax = maxDelay, Delays = new TimeSpan[delaysByTarget.Length],
+                TargetDelays = delaysByTarget };
     }
 
     /// <summary>
@@ -241,7 +251,8 @@ internal sealed class DeviceImport(
         // Without a fixed key, fence_scsi gets each node's reservation key through the host map.
         var needsKeys = device.Agent == "fence_scsi" && _parameters.Peek("key") is null
             && _parameters.Peek("pcmk_host_argument") != "key";
-        var plugsByNode = hostMap.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
+        var plugsByNode =
+            hostMap.Where(each => each.Plug != "").ToLookup(each => nodes.Find(each.Node), each => each.Plug);
         // The map lists the nodes of the original map first, and then the other targets.
         var orderedNodes =
             plugsByNode.Select(each => each.Key).OfType<NodeId>().Union(device.Targets.Select(node => node));

@@ -138,14 +138,17 @@ internal sealed class FencingImport(
     /// <summary>Merges a node's CIB levels with the same index into one. Returns null if it is left out.</summary>
     private FencingLevel? BuildLevel(NodeId node, CibFencingLevel[] sameIndexLevels)
     {
-        var deviceIds = sameIndexLevels.SelectMany(part => part.Devices).Select(NameSanitizer.Sanitize).Distinct().ToList();
+        var deviceIds =
+            sameIndexLevels.SelectMany(part => part.Devices).Select(NameSanitizer.Sanitize).Distinct().ToList();
         var usableDevices = deviceIds.SelectMany(
             id => _devices.Where(device => device.Id == id && device.Targets.Contains(node))).ToList();
         var canAllFenceNode = usableDevices.Count == deviceIds.Count;
-        if (canAllFenceNode && usableDevices.Count is > 0 and <= FencingLevel.MaxDevices) return new(node, usableDevices);
+        if (canAllFenceNode && usableDevices.Count is > 0 and <= FencingLevel.MaxDevices)
+            return new(node, usableDevices);
         ledger.Add(
             sameIndexLevels[0].Element, ImportImpact.Fencing,
-            $"the level {sameIndexLevels[0].Element.Id} is left out: it needs 1 to {FencingLevel.MaxDevices} devices that all "
+            $"the level {sameIndexLevels[0].Element.Id} is left out: it needs 1 to {FencingLevel.MaxDevices} "
+            + $"devices that all "
             + $"can fence {nodes.NameOf(node)}");
         return null;
     }

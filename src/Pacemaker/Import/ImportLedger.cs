@@ -162,7 +162,8 @@ internal sealed class ImportLedger(string file, CibTree tree)
         foreach (var (name, value, line, use) in element.UnreadAttributes)
         {
             if (use == CibUse.Invalid)
-                Add(file, line, defaultImpact, $"{DescribeSetting(name, value, element)} is left out: Ocf has no such value");
+                Add(file, line, defaultImpact,
+                    $"{DescribeSetting(name, value, element)} is left out: Ocf has no such value");
             else if (Leftovers.Classify($"<{element.Name}>", name, value, defaultImpact) is var (impact, reason))
                 Add(file, line, impact, $"{DescribeSetting(name, value, element)} is left out: {reason}");
         }

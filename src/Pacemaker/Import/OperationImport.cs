@@ -116,7 +116,8 @@ internal sealed class OperationImport(
             if (isDisabled)
                 ledger.Omit(each, ImportImpact.Cosmetic, $"{description} is left out: it is disabled");
             else if (isRecurring && each.Name != "monitor")
-                ledger.Omit(each, ImportImpact.Operation, $"{description} is left out: only a monitor has an interval here");
+                ledger.Omit(
+                    each, ImportImpact.Operation, $"{description} is left out: only a monitor has an interval here");
             else if (isNeverCalled)
                 ledger.Omit(each, ImportImpact.Cosmetic, $"{description} is left out: the cluster never calls it");
             else if (isDuplicate)
@@ -149,7 +150,8 @@ internal sealed class OperationImport(
         var ownTimeout =
             element?.Value("timeout", CibValue.ParseTimeout) ?? CibValue.ParseTimeout(source.Timeout ?? "");
         return new Operation(
-            source, element, meta, meta.GetOwnValueOrConsume(ownTimeout, "timeout", CibValue.ParseTimeout) ?? defaultTimeout);
+            source, element, meta,
+            meta.GetOwnValueOrConsume(ownTimeout, "timeout", CibValue.ParseTimeout) ?? defaultTimeout);
     }
 
     /// <summary>

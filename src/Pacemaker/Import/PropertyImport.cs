@@ -18,7 +18,8 @@ internal static class PropertyImport
     public static ClusterProperties Translate(Attributes options, Attributes resourceDefaults)
     {
         var ocfDefaults = ClusterProperties.Default;
-        var healthStrategy = options.Consume("node-health-strategy", ParseHealthStrategy) ?? ocfDefaults.NodeHealthStrategy;
+        var healthStrategy =
+            options.Consume("node-health-strategy", ParseHealthStrategy) ?? ocfDefaults.NodeHealthStrategy;
         var isFencingEnabled = options.ConsumeBoolean("fencing-enabled|stonith-enabled", ocfDefaults.FencingEnabled);
         var noQuorumPolicy = options.Consume(NoQuorumPolicyName, ParseNoQuorumPolicy) ?? ocfDefaults.NoQuorumPolicy;
         var fencingTimeout =

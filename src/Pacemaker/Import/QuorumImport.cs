@@ -39,7 +39,8 @@ internal sealed partial class QuorumImport(
         var hasOtherTieBreaker = tieBreaker is not null || device is not null;
         if (twoNode && (members.Count != 2 || hasOtherTieBreaker))
         {
-            OmitIfSet(_quorum, "two_node", members.Count == 2 ? "the tie-breaker takes its place" : "it needs two nodes");
+            OmitIfSet(
+                _quorum, "two_node", members.Count == 2 ? "the tie-breaker takes its place" : "it needs two nodes");
             twoNode = false;
         }
 

@@ -89,7 +89,8 @@ internal sealed class ResourceImport(
         // the instances form an anonymous clone. An example is an IP address that must run with some replica of
         // HAProxy. So a bundle that another resource is colocated with becomes an anonymous clone, provided that its
         // replicas are identical and each can have a node to itself.
-        var becomesAnonymousClone = UniqueImport.AreReplicasIdentical(container) && container.Replicas <= nodes.All.Count
+        var becomesAnonymousClone =
+            UniqueImport.AreReplicasIdentical(container) && container.Replicas <= nodes.All.Count
             && input.Colocations.Any(each => each.Primary == bundle.Id && each.Score > 0);
         CloneOptions? cloneOptions = becomesAnonymousClone
             ? new CloneOptions(container.Replicas, PromotedMax: 0, IsInterleaved: true, IsOrdered: false)
@@ -200,7 +201,8 @@ internal sealed class ResourceImport(
 
     /// <summary>Translates a primitive or group into a resource group.</summary>
     /// <returns>Null if it is left out.</returns>
-    private ResourceGroup? TranslateGroup(ResourceDefinition[] path, CloneOptions? cloneOptions, bool isPromotable = false)
+    private ResourceGroup? TranslateGroup(
+        ResourceDefinition[] path, CloneOptions? cloneOptions, bool isPromotable = false)
     {
         var definition = path[0];
         var outermostId = path[^1].Id;
@@ -256,7 +258,8 @@ internal sealed class ResourceImport(
             Utilization = new Attributes(ledger, definition.Utilization).ConsumeUtilization(),
             CloneOptions = cloneOptions,
         };
-        if (GetMetaAttributes(path).Peek("migration-threshold") is not null) resource = resource.WithExplicitThreshold();
+        if (GetMetaAttributes(path).Peek("migration-threshold") is not null)
+            resource = resource.WithExplicitThreshold();
         return operations.AddTo(resource, definition, isPromotable);
     }
 

@@ -81,7 +81,8 @@ internal sealed class SbdImport(
 
         var parameters = GetWatchdogParameters();
         var timeout = RaiseToMinimum(
-            wait, isPill: false, outcome => clusterProperties.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, outcome));
+            wait, isPill: false,
+            outcome => clusterProperties.AddRemark(WatchdogTimeoutOption, ImportImpact.Fencing, outcome));
         return new FencingDevice(
             Index: devices.Count, "watchdog", FencingDevice.WatchdogAgent, cluster.AllNodes, parameters, timeout,
             Delays: new TimeSpan[cluster.Nodes.Count]);

@@ -11,7 +11,8 @@ internal sealed class PcsConstraintCommands(CibStatement words, PcsDraft draft)
 {
     private const string Infinity = "INFINITY";
 
-    private static readonly string[] ConstraintElementNames = ["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"];
+    private static readonly string[] ConstraintElementNames =
+        ["rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket"];
 
     /// <summary>Parses the words after <c>pcs constraint</c>, and changes the draft accordingly.</summary>
     /// <returns>False if the command is unknown.</returns>

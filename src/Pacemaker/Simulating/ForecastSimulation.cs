@@ -44,7 +44,8 @@ internal static class ForecastSimulation
     /// where the resource must not be started again: on this node, or on any.
     /// </remarks>
     internal static ResourceStatus StatusAfter(
-        ClusterConfiguration configuration, int resourceIndex, ResourceStatus status, AgentAction action, AgentReply reply)
+        ClusterConfiguration configuration, int resourceIndex, ResourceStatus status, AgentAction action,
+        AgentReply reply)
     {
         var resource = configuration.Resources[resourceIndex];
         var ban = AgentVerdict.BanFor(reply);
@@ -56,7 +57,8 @@ internal static class ForecastSimulation
         {
             // The role is wrong only if the resource was known to run in the other role, and may not switch by itself.
             var isRoleAcceptable =
-                !status.State.IsRunning() || status.State == foundState || MonitorResultHandler.AcceptsAnyRole(resource);
+                !status.State.IsRunning() || status.State == foundState
+                    || MonitorResultHandler.AcceptsAnyRole(resource);
             if (isRoleAcceptable) return status with { State = foundState };
         }
         else if (AgentVerdict.Exited(reply, AgentVerdict.Success))

@@ -27,7 +27,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     private readonly List<ListedStep> _steps = [];
 
     // For each set of related resources, under its lowest resource index: the steps that its next steps must wait for.
-    private readonly int[][] _lastStepsByRelatedSet = [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
+    private readonly int[][] _lastStepsByRelatedSet =
+        [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
 
     // The scores of the first placement. Null until the forecast has placed the resources.
     private IReadOnlyList<PlacementScore>? _scores;
@@ -42,7 +43,8 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
     {
         var fences = nodes.Select(node => Add("off", resource: null, node, reason(node), after: []));
         // All further steps wait for the fencing.
-        for (var i = 0; i < _lastStepsByRelatedSet.Length; i++) _lastStepsByRelatedSet[i] = [.. _lastStepsByRelatedSet[i], .. fences];
+        for (var i = 0; i < _lastStepsByRelatedSet.Length; i++)
+            _lastStepsByRelatedSet[i] = [.. _lastStepsByRelatedSet[i], .. fences];
     }
 
     public void OnShutDown(NodeSet nodes)
@@ -117,11 +119,13 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
             foreach (var placementBefore in before)
             {
                 var placementAfter = after.Find(each => ShareNode(each, placementBefore));
-                placementAfter ??= arrivals.Count > 0 ? arrivals.Dequeue() : placementBefore with { Role = Role.Stopped, Nodes = [] };
+                placementAfter ??=
+                    arrivals.Count > 0 ? arrivals.Dequeue() : placementBefore with { Role = Role.Stopped, Nodes = [] };
                 var hasFailed = placementBefore.Nodes.Intersect(failed).Any();
                 var nodes = placementBefore.Nodes.Concat(placementAfter.Nodes);
                 yield return new InstanceChange(
-                    placementBefore, placementAfter, hasFailed, [.. steps[resource.Id].Where(step => nodes.Contains(step.Node))]);
+                    placementBefore, placementAfter, hasFailed,
+                    [.. steps[resource.Id].Where(step => nodes.Contains(step.Node))]);
             }
         }
 
@@ -146,8 +150,10 @@ internal sealed class ForecastSteps(Situation initial) : IForecastLog
         while (nodesByInstance.Count < Math.Max(clone.Max, active.Count)) nodesByInstance.Add(NodeSet.Empty);
         foreach (var node in active - initialNodes)
             nodesByInstance[nodesByInstance.IndexOf(NodeSet.Empty)] = NodeSet.Of(node);
-        var cloneResourceId = SchedulerModel.GetOrCreate(_configuration).GroupOf(resource.Index).Id + SchedulerModel.CloneSuffix;
-        return nodesByInstance.Select((nodes, number) => CreatePlacement($"{resource.Id}:{number}", cloneResourceId, nodes));
+        var cloneResourceId =
+            SchedulerModel.GetOrCreate(_configuration).GroupOf(resource.Index).Id + SchedulerModel.CloneSuffix;
+        return nodesByInstance.Select(
+            (nodes, number) => CreatePlacement($"{resource.Id}:{number}", cloneResourceId, nodes));
 
         PlacedResource CreatePlacement(string name, string? cloneId, NodeSet nodes)
         {

@@ -48,7 +48,8 @@ internal static partial class ShellLexer
                 else if (redirection is "<<" or "<<-")
                 {
                     var isDocumentQuoted = token.Text[0] is '"' or '\'' or '\\';
-                    pendingDocument = new PendingDocument(CreateDocumentEndPattern(token), isDocumentQuoted, currentCommand);
+                    pendingDocument =
+                        new PendingDocument(CreateDocumentEndPattern(token), isDocumentQuoted, currentCommand);
                 }
 
                 redirection = "";

@@ -154,7 +154,8 @@ internal sealed partial class ShellScript(
             if (_commandCount > MaxCommands)
                 throw command.Words[0].Fault($"a script may have {MaxCommands} commands, with its loops unrolled");
             var dependsOnPrevious =
-                command.PrecedingOperator == "||" || (command.PrecedingOperator == "&&" && !_didPreviousCommandChangeConfig);
+                command.PrecedingOperator == "||"
+                    || (command.PrecedingOperator == "&&" && !_didPreviousCommandChangeConfig);
             var isCertain = _openBlocks == 0 && !dependsOnPrevious;
             // Parentheses, a pipeline and a background job all run in a subshell, whose assignments do not outlive it.
             var isInSubshell = command.IsInParentheses || command.PrecedingOperator == "|"
@@ -213,7 +214,8 @@ internal sealed partial class ShellScript(
     {
         var unknownExpansions = new List<CibWord>();
         if (head is not [_, var name, { Text: "in" }, .. var list]) return index;
-        var values = list.SelectMany(word => _variables.Expand(word, unknownExpansions)).SelectMany(ExpandRange).ToList();
+        var values =
+            list.SelectMany(word => _variables.Expand(word, unknownExpansions)).SelectMany(ExpandRange).ToList();
         // The loop variable stays unknown unless the loop is unrolled below.
         _variables.Set(name.Text, null);
         // Expand reports all braces as unknown, including the ranges that ExpandRange has just resolved. So ignore

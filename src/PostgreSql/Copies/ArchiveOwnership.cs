@@ -83,7 +83,9 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         Fault = IsOwnershipProven ? null : $"nothing is archived, because {_check.Exception?.InnerException?.Message}";
     }
 
-    /// <summary>Whether a check has finished and <see cref="StartOrPollCheck"/> has yet to pick up its result.</summary>
+    /// <summary>
+    /// Whether a check has finished and <see cref="StartOrPollCheck"/> has yet to pick up its result.
+    /// </summary>
     public bool HasPendingResult => _check is { IsCompleted: true } && !IsOwnershipProven && Fault is null;
 
     /// <summary>Cancels the check and forgets its result. The object can be used again afterwards.</summary>
@@ -108,7 +110,8 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
             if (HasOwnSegment(archive, record)) return;
             var foreignItem = FindFile(archive);
             // record.Former is set once the database has been upgraded.
-            if (foreignItem is null && record.Former is null && HasForeignBackup(options, record.System, staged, jobSteps))
+            if (foreignItem is null && record.Former is null
+                && HasForeignBackup(options, record.System, staged, jobSteps))
                 foreignItem = "a backup";
             if (foreignItem is null) return;
             // A backup of another major version cannot be restored.
@@ -142,7 +145,8 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         // NamesBefore leaves out the last timeline of a history. So append the current timeline's end once more.
         var extendedHistory = new TimelineHistory([.. history.Ends, history.End]);
         var segments =
-            ArchivedRange.NamesBefore(extendedHistory, control.SegmentSize).Where(WalFolder.IsSegment).Take(maxSegments);
+            ArchivedRange.NamesBefore(extendedHistory, control.SegmentSize).Where(WalFolder.IsSegment)
+                .Take(maxSegments);
         // The segments come newest first, so the index is a segment's age.
         return segments.Where((_, age) => age < recentSegments || int.IsPow2(age)).Any(IsOwnArchivedSegment);
 
@@ -177,7 +181,8 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
     /// its first timeline has no history file, and its early WAL may have expired. A backup that grows far beyond this
     /// database's size is not fetched to its end.
     /// </summary>
-    private bool HasForeignBackup(ServerOptions options, ulong systemIdentifier, StagedData staged, DataJobSteps jobSteps)
+    private bool HasForeignBackup(
+        ServerOptions options, ulong systemIdentifier, StagedData staged, DataJobSteps jobSteps)
     {
         if (options.BackupCommand == "") return false;
 
@@ -191,7 +196,8 @@ internal sealed class ArchiveOwnership(ServerPaths paths, ManagedServer server) 
         var isLarger = false;
         try
         {
-            new BaseBackups(paths, options, jobSteps).Fetch(new BaseBackup(DatabaseGoal.Latest), staged, ownBytes, bytes =>
+            new BaseBackups(paths, options, jobSteps)
+                .Fetch(new BaseBackup(DatabaseGoal.Latest), staged, ownBytes, bytes =>
             {
                 // Returning true aborts the fetch.
                 isLarger |= bytes > maxSizeFactor * ownBytes;

@@ -148,7 +148,8 @@ internal sealed class DataFolder(ServerPaths paths)
             TimeSpan.FromSeconds(1));
         if (isComplete) return null;
         if (!isPrimary) ServerFiles.WriteIfChanged(SpoiledFile, $"{Id:x16}");
-        return CreateIncompleteCopy(missing ?? "") with { Server = isPrimary ? ServerState.Primary : ServerState.Starting };
+        return CreateIncompleteCopy(missing ?? "") with { Server =
+            isPrimary ? ServerState.Primary : ServerState.Starting };
     }
 
     public void RenewId()
@@ -160,5 +161,6 @@ internal sealed class DataFolder(ServerPaths paths)
     private static LocalCopy CreatePartialCopy(string fault) => new(Streams: [], CopyData.Partial, Fault: fault);
 
     /// <summary>A partial copy with a part out of reach. See <see cref="LocalCopy.IsIncomplete"/>.</summary>
-    private static LocalCopy CreateIncompleteCopy(string fault) => CreatePartialCopy(fault) with { IsIncomplete = true };
+    private static LocalCopy CreateIncompleteCopy(string fault) =>
+        CreatePartialCopy(fault) with { IsIncomplete = true };
 }

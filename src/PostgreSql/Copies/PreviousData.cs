@@ -9,9 +9,9 @@ namespace Ocf.PostgreSql;
 /// </summary>
 /// <remarks>
 /// The rebuild mark is a file that records the stage of such a job until the new data is consistent. The "home" is the
-/// agent's own folder. Data is moved by renaming, so it must stay on its mount. For that, <c>Disks.GetPathOnSameMount</c>
-/// gets a source folder and a destination in the home. It returns that destination if both are on one mount, and
-/// otherwise an equivalent path inside the source folder.
+/// agent's own folder. Data is moved by renaming, so it must stay on its mount. For that,
+/// <c>Disks.GetPathOnSameMount</c> gets a source folder and a destination in the home. It returns that destination if
+/// both are on one mount, and otherwise an equivalent path inside the source folder.
 /// </remarks>
 internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
 {
@@ -154,7 +154,8 @@ internal sealed class PreviousData(ServerPaths paths, ServerPrograms programs)
         data.Without("PG_VERSION").MoveTo(paths.Data);
         foreach (var (oid, folder) in OwnedFiles.TablespacesOf(paths.Data))
             MoveBack(
-                OwnedFiles.Tablespace($"{Disks.GetPathOnSameMount(folder, paths, setAsidePath)}/tablespace-{oid}", paths), folder);
+                OwnedFiles.Tablespace(
+                    $"{Disks.GetPathOnSameMount(folder, paths, setAsidePath)}/tablespace-{oid}", paths), folder);
         MoveBack(OwnedFiles.Wal(WalIn(setAsidePath)), paths.Wal);
         MoveBack(data, paths.Data);
 

@@ -73,7 +73,8 @@ internal sealed class RebuildJob(ServerPaths paths, ManagedServer server, NodeId
         if (new WalFolder(paths.Wal).ListFilesBetween(fork, end.Lsn, _data.SegmentSize) is not { } diverged)
             throw AbandonRewind(source, "the diverged WAL is not complete");
         PreviousData.SetWalAside(diverged, end.Timeline, fork);
-        if (!TryStopCleanlyPastFork(fork)) throw AbandonRewind(source, $"the server does not stop cleanly; see {paths.Log}");
+        if (!TryStopCleanlyPastFork(fork))
+            throw AbandonRewind(source, $"the server does not stop cleanly; see {paths.Log}");
         // Keep the WAL that has yet to be archived. The queue holds hard links, so those to files that the rewind may
         // overwrite must become real copies.
         _archiveQueue.EnqueueReady();

@@ -49,7 +49,8 @@ internal sealed class UpgradeJob(
         var allSettings = string.Join('\n', nodeConfig.Settings, server.OperatorSettings.CommonLines);
         if (RunSettingsTrial(newPaths, nodeConfig, allSettings) is { } fault)
             throw new IOException(
-                $"version {otherVersion.Version} refuses a line in 'settings', in this node's files or of ALTER SYSTEM: "
+                $"version {otherVersion.Version} refuses a line in 'settings', in this node's files or of "
+                + $"ALTER SYSTEM: "
                 + fault);
         if (isPrimary) CheckDatabase(newPaths, $"{allSettings}\n{ServerFiles.Read(paths.AutoConfig)}");
         if (procedure.IsCheckOnly) return;
@@ -107,7 +108,8 @@ internal sealed class UpgradeJob(
             oldPaths.Data != paths.Data && oldPaths.Owner == server.Context.Resource && File.Exists(oldPaths.Config)
                 && oldPaths.HasData;
         if (!hasOwnOldCopy) return;
-        new CarriedFiles(paths).Collect(new(oldPaths, server.OperatorSettings.CommonLines), server.Context.Options.Port);
+        new CarriedFiles(paths)
+            .Collect(new(oldPaths, server.OperatorSettings.CommonLines), server.Context.Options.Port);
     }
 
     /// <summary>Runs <c>pg_upgrade</c> and installs its result. Called under the new version.</summary>

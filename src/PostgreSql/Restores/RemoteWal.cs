@@ -21,7 +21,8 @@ internal sealed class RemoteWal(
     [
         .. from node in context.Nodes
            where node.Id != context.Self?.Id
-           let server = new UpstreamServer(ReplicationLogin.BuildConnectionString(node, context.Options, paths), control.System)
+           let server =
+               new UpstreamServer(ReplicationLogin.BuildConnectionString(node, context.Options, paths), control.System)
            let source = new RepairSource(paths, server, cancellation)
            where TryRequest(source.HasSameDatabase)
            select source,

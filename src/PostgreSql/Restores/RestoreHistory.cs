@@ -24,7 +24,8 @@ internal sealed record RestoreHistory(int Timeline, string Text, int NewestArchi
     /// </param>
     /// <param name="readLocal">Reads a history file of this database from a copy.</param>
     public static RestoreHistory Find(
-        ArchiveReader archive, ControlFile control, WalPosition known, bool isAbandoned, WalPosition backupStart, long targetTime,
+        ArchiveReader archive, ControlFile control, WalPosition known, bool isAbandoned, WalPosition backupStart,
+        long targetTime,
         Func<int, string?> readLocal)
     {
         var isPositionKnown = known.Timeline != 0;

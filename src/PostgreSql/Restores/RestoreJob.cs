@@ -13,7 +13,8 @@ namespace Ocf.PostgreSql;
 /// data is in place, <see cref="Run"/> does the staging too.
 /// </remarks>
 internal sealed class RestoreJob(
-    ServerPaths paths, ManagedServer server, DataJobSteps jobSteps, ProcedureFacts facts, RestorePreparation preparation)
+    ServerPaths paths, ManagedServer server, DataJobSteps jobSteps, ProcedureFacts facts,
+    RestorePreparation preparation)
 {
     private readonly CopyContext _context = server.Context;
 
@@ -72,7 +73,8 @@ internal sealed class RestoreJob(
         var (end, lastCommit) = prepared.Search.BestStop ?? throw new IOException("the WAL has no consistent end");
         // The server replays all WAL that it is given, so the WAL itself is cut off at the chosen end.
         var restoreCommand = prepared.Supply.CutOffAt(
-            end, source.CreateArchiveReader(prepared.Staged), new ArchiveTool(paths, source.ArchiveOptions).RestoreCommand);
+            end, source.CreateArchiveReader(prepared.Staged),
+            new ArchiveTool(paths, source.ArchiveOptions).RestoreCommand);
 
         replacementMark ??= SetPresentDataAside();
         Install(prepared.Staged);

@@ -177,7 +177,8 @@ internal sealed class RestoreSource(
     {
         var written = File.GetLastWriteTimeUtc(Path.Combine(staged.Data, "backup_label")) - DateTime.UnixEpoch;
         const int oneSecondInMicroseconds = 1_000_000;
-        var older = new BaseBackup(Math.Min(backup.Time - oneSecondInMicroseconds, written.Ticks / TimeSpan.TicksPerMicrosecond));
+        var older = new BaseBackup(
+            Math.Min(backup.Time - oneSecondInMicroseconds, written.Ticks / TimeSpan.TicksPerMicrosecond));
         try
         {
             Fetch(older);

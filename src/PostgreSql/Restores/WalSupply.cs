@@ -142,7 +142,8 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         ProvideSegment(number, archive);
         var lastName = ArchivedRange.NameOf(end with { Lsn = number * _segmentSize }, _segmentSize);
         var providedName =
-            Array.Find(GetSegmentNames(number), name => File.Exists(PathOf(name))) ?? throw new IOException(GapDescription);
+            Array.Find(GetSegmentNames(number), name => File.Exists(PathOf(name)))
+                ?? throw new IOException(GapDescription);
         Disks.Rename(PathOf(providedName), PathOf(lastName));
         // Shortening the file and extending it again fills the rest of the segment with zeros.
         using (var segment = File.OpenHandle(PathOf(lastName), access: FileAccess.Write))
@@ -154,7 +155,8 @@ internal sealed class WalSupply(ServerPaths paths, ControlFile control, Timeline
         // The command refuses history files, and segments whose names sort after the last one.
         var refuseOthers = $"case %f in *.history) exit 1;; esac; [ ! %f \\> {lastName} ] || exit 1; ";
 
-        // It prefers the restore's folder to the archive. PostgreSQL replaces %f by the name, and %p by the destination.
+        // It prefers the restore's folder to the archive. PostgreSQL replaces %f by the name, and %p by the
+        // destination.
         var localFile = ArchiveTool.Quote(_folder).Replace("%", "%%") + "/%f";
         var fetchFromArchive = archiveCommand == "" ? "false" : archiveCommand;
         var copyOrFetch = $"if [ -e {localFile} ]; then cp {localFile} %p; else " + $"({fetchFromArchive}\n); fi ";

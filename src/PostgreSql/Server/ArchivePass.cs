@@ -82,7 +82,8 @@ internal sealed record ArchivePass(
 
         // Archive a file from before the range, and retry a refused one, of which the archive may have only a part.
         if (Range is null || Range.BeginsAfter(name) || isRefused) return false;
-        // Only the primary archives a file after the range. It has the file too, and two nodes must not write it at once.
+        // Only the primary archives a file after the range. It has the file too, and two nodes must not write it at
+        // once.
         if (Range.EndsBefore(name)) return !IsPrimary;
         // The file lies within the range, so it is archived already.
         DurableFile.Delete(file);

@@ -27,7 +27,8 @@ internal sealed class ArchiveQueue(ServerPaths paths)
     public string InheritedFolder => Disks.AgentPathIn(paths.Wal, "inherited");
 
     /// <summary>The folder for files that no restore along the primary's history needs.</summary>
-    public string AbandonedFolder => Disks.GetPathOnSameMount(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
+    public string AbandonedFolder =>
+        Disks.GetPathOnSameMount(paths.Wal, paths, paths.InHome("set-aside/wal-unarchived"));
 
     /// <summary>The folder for files that the archive has refused, and is only presumed to have.</summary>
     public string RefusedFolder => Disks.GetPathOnSameMount(paths.Wal, paths, paths.InHome("set-aside/wal-refused"));

@@ -41,8 +41,8 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
     public void Observe(string failureCount, string lastFailed, string lastArchived, ulong segmentSize)
     {
         var queue = new ArchiveQueue(paths);
-        // Ignore the first observation. The statistics outlast a restart, so its failure may be of a segment so old that
-        // the archive has rightly deleted it since.
+        // Ignore the first observation. The statistics outlast a restart, so its failure may be of a segment so old
+        // that the archive has rightly deleted it since.
         if (_previous is var (countBefore, archivedBefore) && failureCount != countBefore
             && WalFolder.IsSegment(lastFailed))
         {
@@ -53,7 +53,8 @@ internal sealed class ArchiveReadBack(ServerPaths paths)
             var precedingSegment = GetPreviousSegmentName(lastFailed, segmentSize);
             var isOfThisServer = archivedBefore.StartsWith(precedingSegment[..8], StringComparison.Ordinal)
                 || queue.IsDone(precedingSegment);
-            if (isOfThisServer && string.CompareOrdinal(precedingSegment, archivedBefore) > 0) _suspects.Add(precedingSegment);
+            if (isOfThisServer && string.CompareOrdinal(precedingSegment, archivedBefore) > 0)
+                _suspects.Add(precedingSegment);
         }
 
         _previous = (failureCount, lastArchived);

@@ -19,7 +19,9 @@ internal sealed record ArchiveRefusal(string Name, int ExitCode, string Output)
 /// command such as <c>cp</c> has the same exit code for both, so a refusal counts as "absent" only if it looks like the
 /// refusals for other absent files.
 /// </summary>
-/// <param name="dataDirectory">A data directory of the archive's database, by which pgBackRest selects its files.</param>
+/// <param name="dataDirectory">
+/// A data directory of the archive's database, by which pgBackRest selects its files.
+/// </param>
 /// <param name="folder">The folder for the fetched file and the command's output.</param>
 internal sealed partial class ArchiveReader(
     ServerPaths paths, ServerOptions options, string dataDirectory, string folder, CancellationToken cancellation)
@@ -101,7 +103,8 @@ internal sealed partial class ArchiveReader(
                 paths.Data, ArchiveCommand.Expand(options.RestoreCommand, name, FetchedFile, paths.Data), outputFile);
         return ArchiveCommand.WrapInShell(
             dataDirectory,
-            $"pgbackrest --stanza={options.Stanza} --pg1-path={ArchiveTool.Quote(dataDirectory)} --log-level-console=warn "
+            $"pgbackrest --stanza={options.Stanza} --pg1-path={ArchiveTool.Quote(dataDirectory)} "
+            + $"--log-level-console=warn "
                 + $"archive-get {name} {ArchiveTool.Quote(FetchedFile)}",
             outputFile);
     }

@@ -137,7 +137,8 @@ internal sealed class ManagedServer(ServerPaths paths, NodeId self, Func<CopyCon
         PrepareStart(rule, upstream: "");
         File.Delete(paths.InData("standby.signal"));
         Launch([]);
-        var isReady = Postmaster.WaitFor(() => HasEnded || _postmaster.IsReady, getContext().ActionTimeout) && !HasEnded;
+        var isReady =
+            Postmaster.WaitFor(() => HasEnded || _postmaster.IsReady, getContext().ActionTimeout) && !HasEnded;
         EnsureStandbySignal();
         if (!isReady) throw new IOException($"the server does not start: {_postmaster.LastLogMessage}");
         _raisedLimits = [];

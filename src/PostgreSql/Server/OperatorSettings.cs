@@ -9,8 +9,8 @@ internal sealed class OperatorSettings(ServerPaths paths, Func<ServerOptions> ge
 {
     /// <summary>
     /// The configuration lines that all copies share: the resource parameter <c>settings</c>, and the lines that
-    /// archiving with pgBackRest implies. The implied lines come last, so that the line numbers in the server's messages
-    /// match those of <c>settings</c>.
+    /// archiving with pgBackRest implies. The implied lines come last, so that the line numbers in the server's
+    /// messages match those of <c>settings</c>.
     /// </summary>
     public string CommonLines
     {

@@ -148,7 +148,8 @@ internal sealed class Postmaster(ServerPaths paths)
     public ServerProcess[] FindHungProcesses() => [.. ListProcesses().Where(each => each.IsKilled)];
 
     /// <summary>Whether a server runs that a keeper has started, even if all its files are gone.</summary>
-    public bool IsRunByAgent() => ProcessEntry.ListAll().Exists(each => BelongsToServer(each.Id, matchesWorkingDirectory: false));
+    public bool IsRunByAgent() =>
+        ProcessEntry.ListAll().Exists(each => BelongsToServer(each.Id, matchesWorkingDirectory: false));
 
     public void RotateLog()
     {

@@ -96,7 +96,8 @@ internal sealed partial record ServerPaths(string Programs, string Data, string 
 
     /// <summary>Returns the major version that <c>postgres --version</c> prints; null if it prints none.</summary>
     public static int? QueryProgramVersion(ServerPrograms programs) =>
-        ServerOptions.ParseNumber(MajorVersionPattern().Match(programs.Run("postgres", "--version")[^1]).Groups[1].Value);
+        ServerOptions.ParseNumber(
+            MajorVersionPattern().Match(programs.Run("postgres", "--version")[^1]).Groups[1].Value);
 
     /// <summary>Checks that the programs are installed and have a suitable version.</summary>
     /// <param name="requiredVersion">The required major version; null for any that the agent supports.</param>

@@ -61,7 +61,9 @@ internal sealed partial record ServerSettings(
         "promote_trigger_file", Stamp,
     ];
 
-    /// <summary>The text of <see cref="OperatorSettings.CommonLines"/>, so that a change of it causes a reload.</summary>
+    /// <summary>
+    /// The text of <see cref="OperatorSettings.CommonLines"/>, so that a change of it causes a reload.
+    /// </summary>
     public string CommonSettings { get; init; } = "";
 
     /// <summary>

@@ -77,7 +77,8 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
             """);
         if (rows is not [[var name, var createdVersion, var actual]]) return null;
         return
-            $"the database {name} was made with collation version {createdVersion}, and this node has {actual}: reindex it, and "
+            $"the database {name} was made with collation version {createdVersion}, and this node has {actual}: "
+            + $"reindex it, and "
             + "run ALTER DATABASE with REFRESH COLLATION VERSION";
     }
 
@@ -116,7 +117,8 @@ internal sealed class ServerWarnings(Func<string, List<string[]>> query, CopyCon
         var maxSenders = row[0];
         var senderTimeout = row[1];
         if (ServerOptions.ParseNumber(maxSenders) < neededSenders)
-            return $"max_wal_senders is {maxSenders}, too few for the other copies: raise it to {neededSenders}, and restart";
+            return $"max_wal_senders is {maxSenders}, too few for the other copies: raise it to "
+                + $"{neededSenders}, and restart";
         var isTimeoutDisabled = senderTimeout == "0";
         return isTimeoutDisabled && context.Settings.Mode == ReplicationMode.Sync && neededSenders > 0
             ? "wal_sender_timeout is 0, so a standby that hangs can hold up all commits: give it a limit"

@@ -220,12 +220,14 @@ internal sealed class WalArchive(ServerPaths paths) : IDisposable
         // Go back until a file is in the published range, or this copy lacks it. In the first case there is no gap.
         var inherited = names.TakeWhile(each => publishedRange.EndsBefore(each) && HasFile(each)).ToList();
         _queue.Inherit(inherited);
-        if (names.ElementAtOrDefault(inherited.Count) is not { } firstNotInherited || !publishedRange.EndsBefore(firstNotInherited))
+        if (names.ElementAtOrDefault(inherited.Count) is not { } firstNotInherited
+            || !publishedRange.EndsBefore(firstNotInherited))
             return publishedRange;
 
         // This copy lacks a file that is not archived either, so a new range starts after the gap.
         ServerLog.Write(
-            $"the archive may lack the WAL from {publishedRange.To} to {firstNotInherited} until a former primary returns");
+            $"the archive may lack the WAL from {publishedRange.To} to {firstNotInherited} until a former "
+            + $"primary returns");
         var rangeStart = inherited.LastOrDefault(historyFile);
         return new ArchivedRange(rangeStart, rangeStart, Refused: []);
 

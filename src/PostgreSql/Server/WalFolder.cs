@@ -44,9 +44,9 @@ internal sealed class WalFolder(string path)
     }
 
     /// <summary>
-    /// Writes placeholder history files, so that a promotion picks <paramref name="nextTimeline"/>. A promotion uses the
-    /// first timeline without a history file here, but another node may already have used that number. The placeholders
-    /// must stay, because a standby fetches the history file of every timeline up to the primary's.
+    /// Writes placeholder history files, so that a promotion picks <paramref name="nextTimeline"/>. A promotion uses
+    /// the first timeline without a history file here, but another node may already have used that number. The
+    /// placeholders must stay, because a standby fetches the history file of every timeline up to the primary's.
     /// </summary>
     public void SkipTimelines(int currentTimeline, int nextTimeline)
     {

@@ -108,7 +108,8 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
 
     public override ClaimResult Finish(TimeSpan now)
     {
-        if (_valuesAtUnknownDeadline != "") return CreateUndecidedResult(now, $"not known in this world: {_valuesAtUnknownDeadline}");
+        if (_valuesAtUnknownDeadline != "")
+            return CreateUndecidedResult(now, $"not known in this world: {_valuesAtUnknownDeadline}");
         if (_openSince is not { } openedAt)
         {
             return _isFulfilled

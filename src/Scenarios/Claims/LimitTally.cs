@@ -2,8 +2,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// Decides one bound of a scenario's limit, such as "the 99th percentile of a metric is below 5 s". It agrees with
-/// <see cref="LimitJudge"/>, but keeps counts instead of all values, so that tallies from parallel parts of a search can
-/// be merged exactly. Counts suffice, because a percentile is below the bound if enough of the values are.
+/// <see cref="LimitJudge"/>, but keeps counts instead of all values, so that tallies from parallel parts of a search
+/// can be merged exactly. Counts suffice, because a percentile is below the bound if enough of the values are.
 /// </summary>
 /// <param name="Below">The number of values below the bound's value.</param>
 /// <param name="Above">The number of values above the bound's value.</param>

@@ -112,7 +112,8 @@ internal sealed class GroupWorkload(IClientEnvironment stage, Workload workload)
             _sentPartCount++;
             // Every second long message needs quorum, and every second of those is sent as a safe message too.
             return new SayInGroup(
-                _group, JoinCall, [LongMessageChecker.CreatePart(-1 - messageIndex, partIndex)], IsSafe: messageIndex % 4 == 2,
+                _group, JoinCall, [LongMessageChecker.CreatePart(-1 - messageIndex, partIndex)],
+                IsSafe: messageIndex % 4 == 2,
                 IsPart: partIndex < LongMessageChecker.PartsPerMessage - 1, NeedsQuorum: messageIndex % 2 == 0);
         }
 

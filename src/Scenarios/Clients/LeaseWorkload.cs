@@ -74,7 +74,8 @@ internal sealed class LeaseWorkload(IClientEnvironment stage, Workload workload)
             ReadEntry(terms.LeadKey, leadEntry => ReadEntry(terms.RenewalKey, renewalEntry =>
             {
                 // Look returns the change that removes the leader if neither entry has changed for a whole lease.
-                var removal = terms.Look(leadEntry.Value ?? "", leadEntry.Changed, renewalEntry.Changed, new TimeSpan(_stage.Now));
+                var removal = terms.Look(
+                    leadEntry.Value ?? "", leadEntry.Changed, renewalEntry.Changed, new TimeSpan(_stage.Now));
                 if (removal is not null && _token == 0)
                     ApplyChange(removal, _ => Schedule(terms.BetweenLooks.Ticks, PollLeader));
                 else Schedule(terms.BetweenLooks.Ticks, PollLeader);

@@ -165,13 +165,15 @@ internal sealed class StateWorkload : IClientWorkload
         /// </summary>
         private static long DecodeValue(EntryTold entry) => entry.Type switch
         {
-            StateType.Text => NegateIfWrongType(long.Parse(entry.Value, CultureInfo.InvariantCulture), expectedRemainder: 0),
+            StateType.Text =>
+                NegateIfWrongType(long.Parse(entry.Value, CultureInfo.InvariantCulture), expectedRemainder: 0),
             StateType.Integer => NegateIfWrongType(entry.Integer, expectedRemainder: 1),
             _ => NegateIfWrongType(BitConverter.ToInt64(entry.Bytes.Bytes.Span), expectedRemainder: 2),
         };
 
         /// <summary>Returns the value if it has the remainder that its type implies, and else its negation.</summary>
-        private static long NegateIfWrongType(long value, int expectedRemainder) => value % 3 == expectedRemainder ? value : -value;
+        private static long NegateIfWrongType(long value, int expectedRemainder) =>
+            value % 3 == expectedRemainder ? value : -value;
 
         private void Complete(EntryType type, string error = "")
         {

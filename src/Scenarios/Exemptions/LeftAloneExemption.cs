@@ -37,7 +37,8 @@ internal sealed class LeftAloneExemption(IServiceTruth truth)
     /// <paramref name="node"/>.
     /// </summary>
     /// <param name="files">The configurations that some node may still have.</param>
-    public bool Excuses(StartedAction startedAction, ResourceInRole other, NodeId node, IEnumerable<ClusterConfiguration> files)
+    public bool Excuses(
+        StartedAction startedAction, ResourceInRole other, NodeId node, IEnumerable<ClusterConfiguration> files)
     {
         var cluster = truth.Cluster;
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[other.Resource].Id)];

@@ -23,6 +23,7 @@ internal static class NotAdmittedExemption
     /// start its dependents.
     /// </summary>
     /// <param name="tiedGroups">The primary's group, and the groups that colocations and orders join to it.</param>
-    public static bool ExcusesDemotion(ITruth truth, NodeChangeTracker causes, List<ResourceGroup> tiedGroups, NodeId node) =>
+    public static bool ExcusesDemotion(
+        ITruth truth, NodeChangeTracker causes, List<ResourceGroup> tiedGroups, NodeId node) =>
         tiedGroups.Count > 1 && causes.Unfenceable.Contains(node) && truth.Exempts(Definition);
 }

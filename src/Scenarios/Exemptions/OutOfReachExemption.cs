@@ -16,7 +16,8 @@ internal static class OutOfReachExemption
     /// <summary>Excuses a stop while the dependent still runs on <paramref name="dependentNode"/>.</summary>
     public static bool Excuses(ITruth truth, StartedAction stop, NodeId dependentNode)
     {
-        var isOutsideView = dependentNode != stop.Node && !(stop.Order.Members | stop.Order.Remotes).Contains(dependentNode);
+        var isOutsideView =
+            dependentNode != stop.Node && !(stop.Order.Members | stop.Order.Remotes).Contains(dependentNode);
         return isOutsideView && truth.Exempts(Definition);
     }
 }

@@ -21,7 +21,8 @@ internal static class SurplusCopyExemption
     {
         var history = recovery.Truth.Exemptions;
         // A negative time means that no unseen node was ever counted as off.
-        var wasRunningNodeCountedOff = history.UnseenNodes.WronglyAssumedOffAt >= 0 || history.Quorums.HaveLostNodesServed;
+        var wasRunningNodeCountedOff =
+            history.UnseenNodes.WronglyAssumedOffAt >= 0 || history.Quorums.HaveLostNodesServed;
         // IsDamaged is set once an invariant has been violated under an exemption.
         var hasExcusedSecondCopy = history.ReplicaLag.IsDamaged && wasRunningNodeCountedOff;
         return hasExcusedSecondCopy && recovery.IsAnyActiveOutside(tiedResources);

@@ -8,7 +8,9 @@ internal static class UnconfirmedFencingExemption
         "A fence device has cut a node, but has failed each request for its status. That proves nothing, so the node "
         + "is fenced again when it has power.");
 
-    /// <summary>Excuses repeated fencings if no more than <paramref name="allowedCount"/> of them were confirmed.</summary>
+    /// <summary>
+    /// Excuses repeated fencings if no more than <paramref name="allowedCount"/> of them were confirmed.
+    /// </summary>
     public static bool Excuses(ITruth truth, int confirmedCount, int allowedCount) =>
         confirmedCount <= allowedCount && truth.Exempts(Definition);
 }

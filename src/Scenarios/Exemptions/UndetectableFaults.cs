@@ -37,7 +37,8 @@ internal static class UndetectableFaults
         },
 
         // This exemption never ends, because the damage shows only at the next start, however late that is.
-        new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.RotTail }, IsNotConvergence) { Name = "lying-disk" },
+        new(LyingDiskReason, verb =>
+            verb is DiskFault { How: DiskFaultKind.RotTail }, IsNotConvergence) { Name = "lying-disk" },
         new(LyingDiskReason, verb => verb is DiskFault { How: DiskFaultKind.RolledBack }, IsNotConvergence)
         {
             Name = "lying-disk",

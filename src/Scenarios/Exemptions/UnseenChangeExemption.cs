@@ -29,7 +29,8 @@ internal sealed class UnseenChangeExemption(IServiceTruth truth)
         _unseenChanges.IsHidden(request, resource, node) && truth.Exempts(Definition);
 
     /// <summary>Excuses a lack of capacity if the instances that the coordinator knew of left enough.</summary>
-    public bool ExcusesCapacityShortage(StartedAction startedAction, List<int> others, Func<List<int>, bool> fitsBeside) =>
+    public bool ExcusesCapacityShortage(
+        StartedAction startedAction, List<int> others, Func<List<int>, bool> fitsBeside) =>
         fitsBeside(others.FindAll(each => !_unseenChanges.IsHidden(startedAction.Order, each, startedAction.Node)))
         && truth.Exempts(Definition);
 

@@ -60,7 +60,8 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
 
         foreach (var startedAction in truth.NewlyStartedActions)
         {
-            if (startedAction.Action == AgentAction.MigrateTo) _states[startedAction.Resource].MigrationTargets += startedAction.Node;
+            if (startedAction.Action == AgentAction.MigrateTo)
+                _states[startedAction.Resource].MigrationTargets += startedAction.Node;
             else _states[startedAction.Resource].MigrationTargets -= startedAction.Node;
         }
 
@@ -87,5 +88,6 @@ internal sealed class UnseenChangeTracker(IServiceTruth truth)
     /// </param>
     /// <param name="OrderedToEnd">The nodes on which the last ordered action was a stop or a demotion.</param>
     /// <param name="MigrationTargets">The targets of a live migration on which no further action has followed.</param>
-    private record struct Known(NodeSet Active, NodeSet Promoted, NodeSet OrderedToEnd, NodeSet Differing, NodeSet MigrationTargets);
+    private record struct Known(
+        NodeSet Active, NodeSet Promoted, NodeSet OrderedToEnd, NodeSet Differing, NodeSet MigrationTargets);
 }

@@ -104,11 +104,13 @@ public sealed record ClusterChange
 
     public ClusterConfiguration AppliedTo(ClusterConfiguration cluster)
     {
-        if (Alias is var (kind, aliasedGroupIndex)) cluster = ResourceAliases.Apply(kind, cluster.Groups[aliasedGroupIndex], cluster);
+        if (Alias is var (kind, aliasedGroupIndex))
+            cluster = ResourceAliases.Apply(kind, cluster.Groups[aliasedGroupIndex], cluster);
         foreach (var group in Groups) cluster = group.ApplyTo(cluster);
         var orderedDevices = IsReversed ? cluster.Fencing.Reverse() : cluster.Fencing;
         FencingDevice[] devices =
-            [.. orderedDevices.Select(ApplyDeviceChange).OfType<FencingDevice>().Select((each, i) => each with { Index = i })];
+            [.. orderedDevices.Select(ApplyDeviceChange).OfType<FencingDevice>()
+                .Select((each, i) => each with { Index = i })];
         return RemoveNodes(Absent, cluster with
         {
             Quorum = BuildQuorumOptions(cluster),

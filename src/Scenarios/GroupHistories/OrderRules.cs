@@ -16,7 +16,8 @@ internal static class OrderRules
                 ? $"{process} is told {message} after a later message of {message.Sender}"
                 : null,
         OnViewFinished = view =>
-            FindGap(view, GroupLevel.Fifo, static (required, message) => required.Raise(message.Sender, message.Number)),
+            FindGap(
+                view, GroupLevel.Fifo, static (required, message) => required.Raise(message.Sender, message.Number)),
     };
 
     public static GroupRule Causal { get; } = new("causal", "a message arrives after all that its sender knew")
@@ -55,7 +56,8 @@ internal static class OrderRules
     /// <param name="addPredecessors">
     /// Raises a vector clock so that it covers the messages that precede the given message.
     /// </param>
-    private static string? FindGap(TrackedView view, GroupLevel level, Action<VectorClock, TrackedMessage> addPredecessors)
+    private static string? FindGap(
+        TrackedView view, GroupLevel level, Action<VectorClock, TrackedMessage> addPredecessors)
     {
         var orderedMessages = view.Messages.FindAll(message => message.Level >= level);
         foreach (var process in view.Receivers)
@@ -67,7 +69,8 @@ internal static class OrderRules
             foreach (var message in orderedMessages)
                 if (message.WasDeliveredTo(process))
                     addPredecessors(required, message);
-            var missing = orderedMessages.Find(each => !each.WasDeliveredTo(process) && each.Number <= required[each.Sender]);
+            var missing =
+                orderedMessages.Find(each => !each.WasDeliveredTo(process) && each.Number <= required[each.Sender]);
             if (missing is not null) return $"{process} was told in {view} what comes after {missing}, and not that";
         }
 

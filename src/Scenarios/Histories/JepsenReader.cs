@@ -72,7 +72,8 @@ public static class JepsenReader
 
         // The key 'error' is part of the history: it tells why the client's operation failed.
         var operationError = "";
-        if (entry.TryGetProperty("error", out var reason)) operationError = ReadKeyword(entry, "error") ?? reason.GetRawText();
+        if (entry.TryGetProperty("error", out var reason))
+            operationError = ReadKeyword(entry, "error") ?? reason.GetRawText();
         var historyEntry = new HistoryEntry(time, process, type, function, key, value, operationError);
         if (history.Add(historyEntry) is { } orderError) return orderError;
 

@@ -24,7 +24,8 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
             if (!operation.HasFailed) keyOperations.Add(operation);
         }
 
-        return new HistoryResult([.. operationsByKey.Select(keyOperations => Check(keyOperations.Key, keyOperations.Value))]);
+        return new HistoryResult(
+            [.. operationsByKey.Select(keyOperations => Check(keyOperations.Key, keyOperations.Value))]);
     }
 
     private HistoryFinding Check(string key, List<HistoryOperation> operations)
@@ -55,8 +56,10 @@ public sealed class LinearizabilityChecker(SequentialModelKind model, SearchBoun
         var prefixSearch = new LinearizationSearch(operations, keyModel, _bound, misfit.CompletedAt);
         HistoryOperation[] order =
             prefixSearch.Run() == Verdict.Held ? [.. prefixSearch.Order.Select(index => operations[index])] : [];
-        var lastOrderedClause = order.Length == 0 ? "" : $", and the last of the {order.Length} that can be ordered is {order[^1]}";
-        var explanation = $"{FormatKeyPrefix(key)}no place for {misfit}: {keyModel.Describe(prefixSearch.State)}{lastOrderedClause}";
+        var lastOrderedClause =
+            order.Length == 0 ? "" : $", and the last of the {order.Length} that can be ordered is {order[^1]}";
+        var explanation =
+            $"{FormatKeyPrefix(key)}no place for {misfit}: {keyModel.Describe(prefixSearch.State)}{lastOrderedClause}";
         return new HistoryFinding(key, Verdict.Failed, operations.Count, explanation, misfit, order);
     }
 

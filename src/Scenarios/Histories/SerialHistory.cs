@@ -92,7 +92,9 @@ public sealed class SerialHistory
 
                 // The reader precedes the writer of the first value that it has not seen. If it has seen all values
                 // that anyone has read, it precedes the writers of all unread values.
-                var nextWriters = read.Count < longestRead.Count ? [longestRead[read.Count]] : unreadAppends[key].Select(each => each.Value);
+                var nextWriters = read.Count < longestRead.Count
+                    ? [longestRead[read.Count]]
+                    : unreadAppends[key].Select(each => each.Value);
                 foreach (var writer in nextWriters)
                     if (writer != reader)
                         yield return new Dependency(reader, writer, key, IsOverwritten: true);

@@ -330,7 +330,8 @@ public sealed class PromiseJudge
         var refusedExemption = refusedExcuse ?? _exemptions.GetRefusedExemption(invariant.Id);
         _violations[invariant.Id] =
             new Violation(
-                invariant.Kind, new TimeSpan(_truth.Now), violationMessage, isExcused) { RefusedExemption = refusedExemption };
+                invariant.Kind, new TimeSpan(_truth.Now), violationMessage,
+                isExcused) { RefusedExemption = refusedExemption };
         var remark = "";
         if (isExcused) remark = ", which no cluster could keep under these faults";
         else if (refusedExemption is not null) remark = $", which the exemption {refusedExemption} would excuse";

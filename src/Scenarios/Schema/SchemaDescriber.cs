@@ -13,7 +13,8 @@ internal sealed class SchemaDescriber(JsonElement root)
     private readonly List<string> _linkedDefinitions = [];
 
     /// <summary>Dequeues the next definition that was linked to and is not documented yet.</summary>
-    public bool TryDequeueDefinition([NotNullWhen(true)] out string? name) => _undocumentedDefinitions.TryDequeue(out name);
+    public bool TryDequeueDefinition([NotNullWhen(true)] out string? name) =>
+        _undocumentedDefinitions.TryDequeue(out name);
 
     public JsonElement GetDefinition(string name) => root.GetProperty("definitions").GetProperty(name);
 
@@ -70,7 +71,8 @@ internal sealed class SchemaDescriber(JsonElement root)
     }
 
     private string DescribeObject(JsonElement element) =>
-        element.TryGetProperty("additionalProperties", out var valueSchema) && valueSchema.ValueKind == JsonValueKind.Object
+        element.TryGetProperty("additionalProperties", out var valueSchema)
+            && valueSchema.ValueKind == JsonValueKind.Object
             ? $"mapping of names to {DescribeType(valueSchema)}"
             : "mapping";
 

@@ -57,7 +57,8 @@ internal static class LinkYaml
             && source == target;
         if (isSameSingleNode)
             context.ReportError(
-                location.Place, Codes.Contradiction, "'from' and 'to' are the same node, and a node always hears itself");
+                location.Place, Codes.Contradiction,
+                "'from' and 'to' are the same node, and a node always hears itself");
     }
 
     public static YamlMapping WriteRule(SelectorWriter nodes, LinkRule rule) =>

@@ -116,7 +116,8 @@ internal sealed class StepReader(ScenarioReadContext context)
             context.ReportError(
                 conflictingNode.Place,
                 Codes.Contradiction,
-                $"{step.Where} has 'at' and '{(conflictingNode == afterNode ? "after" : "when")}'; a step begins in one way "
+                $"{step.Where} has 'at' and '{(conflictingNode == afterNode ? "after" : "when")}'; a step "
+                + $"begins in one way "
                 + "only");
         var hasTriggerKey = atNode is not null || afterNode is not null || whenNode is not null;
         var repeatsDuringStep = repeat is { During: >= 0 } || step.Mapping.Find("during") is not null;

@@ -48,7 +48,8 @@ internal sealed class ClientService(
     public bool ShouldRun(ITruth truth)
     {
         return addresses.All(IsEnabled) && replicas.Any(
-            replica => IsEnabled(replica.OwnMembers) && replica.Dependencies.All(dependency => dependency.AnyOf.Any(IsEnabled)));
+            replica => IsEnabled(replica.OwnMembers)
+                && replica.Dependencies.All(dependency => dependency.AnyOf.Any(IsEnabled)));
 
         bool IsEnabled(GroupPrefix part) => truth.IsWanted(part.Group.Index);
     }

@@ -60,7 +60,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
 
     /// <summary>Whether some group or node is unmanaged or in maintenance, or recently was.</summary>
     public bool MayHaveUnmanagedResources =>
-        IsAnyUnmanaged || !_inMaintenance.ActiveOrRecent.IsEmpty || _commandsByGroup.Exists(each => settling.IsRecent(each.ManagedAt));
+        IsAnyUnmanaged || !_inMaintenance.ActiveOrRecent.IsEmpty
+            || _commandsByGroup.Exists(each => settling.IsRecent(each.ManagedAt));
 
     /// <summary>The nodes that a command has put in standby.</summary>
     public NodeSet Standby => _standby.Active;
@@ -73,13 +74,15 @@ internal sealed class CommandHistory(SettlingTracker settling)
 
     /// <summary>The nodes from which all groups are to move.</summary>
     public NodeSet NodesToEvacuate =>
-        _standby.ActiveOrRecent | _locked.ActiveOrRecent | _diskFull.ActiveOrRecent | _leaving.ActiveOrRecent | _draining.ActiveOrRecent;
+        _standby.ActiveOrRecent | _locked.ActiveOrRecent | _diskFull.ActiveOrRecent | _leaving.ActiveOrRecent
+            | _draining.ActiveOrRecent;
 
     /// <summary>Returns the nodes from which a current or recent command or edit may move the group.</summary>
     public NodeSet GetNodesToVacate(int group)
     {
         var commands = GetGroupCommands(group);
-        return NodesToEvacuate | commands.Disabled.ActiveOrRecent | commands.Banned.ActiveOrRecent | commands.Moved.ActiveOrRecent
+        return NodesToEvacuate | commands.Disabled.ActiveOrRecent | commands.Banned.ActiveOrRecent
+            | commands.Moved.ActiveOrRecent
             | commands.LessPreferred.ActiveOrRecent;
     }
 
@@ -194,7 +197,8 @@ internal sealed class CommandHistory(SettlingTracker settling)
     /// </summary>
     public void OnDiskSpaceChanged(NodeId node, bool isFull)
     {
-        if (!isFull && _diskFull.Active.Contains(node)) _availableAgain.RecordCauseEnded(NodeSet.Of(node), DiskSpaceReactionTime);
+        if (!isFull && _diskFull.Active.Contains(node))
+            _availableAgain.RecordCauseEnded(NodeSet.Of(node), DiskSpaceReactionTime);
         _diskFull.SetActive(isFull ? _diskFull.Active + node : _diskFull.Active - node, DiskSpaceReactionTime);
     }
 

@@ -77,7 +77,8 @@ internal sealed class QuorumOracle(ITruth truth)
     /// <summary>Updates the history of views and cluster files from the current state of the run.</summary>
     public void Update()
     {
-        if (_faultFreeView is { } faultFree && truth.Now - faultFree.Since >= GetSettlingTime(_files[^1]).Ticks) Settle(faultFree);
+        if (_faultFreeView is { } faultFree && truth.Now - faultFree.Since >= GetSettlingTime(_files[^1]).Ticks)
+            Settle(faultFree);
         // A file's Agreed is the revision of it that the members last agreed on.
         var hasNewRevision = _files[^1].Agreed != truth.Cluster.Agreed;
         if (hasNewRevision) _files.Add(truth.Cluster);
@@ -89,7 +90,8 @@ internal sealed class QuorumOracle(ITruth truth)
         HasLostWriteQuorum |= wasReinstalled || _possiblyEffectiveViews.Exists(HasLostDisksOfWriteQuorum);
 
         // The settling time starts again with another view, a new cluster file, or a change in the witness's faults.
-        var faultFreeView = _possiblyEffectiveViews.FindLast(view => IsQuorateOnAllMembers(view) && AreHealthyAndConnected(view.Nodes));
+        var faultFreeView =
+            _possiblyEffectiveViews.FindLast(view => IsQuorateOnAllMembers(view) && AreHealthyAndConnected(view.Nodes));
         if (faultFreeView is null) _faultFreeView = null;
         else if (!ReferenceEquals(faultFreeView, _faultFreeView?.View) || HasFileOrWitnessChanged())
             _faultFreeView = (faultFreeView, truth.Now);
@@ -102,7 +104,8 @@ internal sealed class QuorumOracle(ITruth truth)
     /// <summary>
     /// Records that an operator has recovered the cluster without these nodes, and so has given up their disks.
     /// </summary>
-    public void OnRecovered(NodeSet lost) => HasLostWriteQuorum |= _possiblyEffectiveViews.Exists(view => lost.Contains(view.Nodes));
+    public void OnRecovered(NodeSet lost) =>
+        HasLostWriteQuorum |= _possiblyEffectiveViews.Exists(view => lost.Contains(view.Nodes));
 
     /// <summary>
     /// Records that the cluster has settled with a complete log, so that no commit was lost, unless by a reinstall.
@@ -126,7 +129,8 @@ internal sealed class QuorumOracle(ITruth truth)
 
     /// <summary>Returns whether the view is not recorded yet, and is no older than the settled view.</summary>
     private bool IsNewView(View view) =>
-        !IsOlderThanSettledView(view) && !_possiblyEffectiveViews.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes);
+        !IsOlderThanSettledView(view)
+            && !_possiblyEffectiveViews.Exists(each => each.Id == view.Id && each.Nodes == view.Nodes);
 
     private bool IsOlderThanSettledView(View view) =>
         _settledView is { } settled && view.Id.Packed < settled.View.Id.Packed;
@@ -263,7 +267,8 @@ internal sealed class QuorumOracle(ITruth truth)
         var electorates = _possiblyEffectiveViews.Select(view => view.Nodes).Append(possibleVoters)
             .Select(voters => voters | (possibleVoters - nodes));
         var voteMargin = electorates.Min(
-            voters => VoteMajority.CountVoteMargin(nodes, voters, file) + GetCertainPlugInPreference(nodes, voters, file));
+            voters =>
+                VoteMajority.CountVoteMargin(nodes, voters, file) + GetCertainPlugInPreference(nodes, voters, file));
         return voteMargin > 0 || (voteMargin == 0 && WinsTieBreak(nodes, file));
     }
 
@@ -293,7 +298,8 @@ internal sealed class QuorumOracle(ITruth truth)
         if (!isWitnessUnchanged || !Handovers.AllowsNodesToWin(nodesWithSettledDisks, file)) return false;
         var allReachWitness = nodes.Where(witness.IsReachableFrom) == nodes;
         if (!allReachWitness) return false;
-        var isRepresentedInEveryView = _possiblyEffectiveViews.TrueForAll(view => view.Nodes.Overlaps(nodesWithSettledDisks));
+        var isRepresentedInEveryView =
+            _possiblyEffectiveViews.TrueForAll(view => view.Nodes.Overlaps(nodesWithSettledDisks));
         if (!isRepresentedInEveryView) return false;
 
         // Each vote that the witness has given since the settled view must have gone to a view with one of these nodes.

@@ -181,7 +181,8 @@ internal sealed class ReplicaLagTracker(SettlingTracker settling)
             ref var since = ref _persistingSince[node.Index];
             var hasPersisted = since is not null && truth.Now - since > truth.Cluster.Timing.Token.Ticks;
             if (hasPersisted) _mayBeBehind -= node;
-            var isPersisting = _mayBeBehind.Contains(node) && !IsBehind(truth, node) && truth.SoundSince(node) is not null;
+            var isPersisting =
+                _mayBeBehind.Contains(node) && !IsBehind(truth, node) && truth.SoundSince(node) is not null;
             since = isPersisting ? since ?? truth.Now : null;
         }
     }

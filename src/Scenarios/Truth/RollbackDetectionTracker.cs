@@ -40,7 +40,8 @@ internal sealed class RollbackDetectionTracker
     /// Returns whether the view has a peer that the node has met since its snapshot. Only such a peer can remember
     /// something about the node that the snapshot lacks.
     /// </summary>
-    public bool IsDetectionPossible(View view, NodeId node) => _peersSinceSnapshot.GetValueOrDefault(node).Overlaps(view.Nodes);
+    public bool IsDetectionPossible(View view, NodeId node) =>
+        _peersSinceSnapshot.GetValueOrDefault(node).Overlaps(view.Nodes);
 
     /// <summary>Records the views that nodes with a snapshot share with their peers.</summary>
     /// <param name="rolledBack">

@@ -71,6 +71,8 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
         var resource = reading.ResolveResource(step.Require("id"));
         var goal = reading.Values.Word(step.Require("do"), "'do'", CancelSentinel, GoalNames);
         step.Finish();
-        return resource is { } resourceIndex ? new DatabaseVerb(resourceIndex, goal == CancelSentinel ? null : goal) : null;
+        return resource is { } resourceIndex
+            ? new DatabaseVerb(resourceIndex, goal == CancelSentinel ? null : goal)
+            : null;
     }
 }

@@ -26,9 +26,11 @@ internal sealed record OtherClusterVerb(Verb Inner, ClusterConfiguration TargetC
     internal static Verb? Read(VerbParseContext reading, YamlMapping value)
     {
         if (reading.Context.OtherCluster is not { } otherContext)
-            return ReportErrorAndReturnNull(Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add or correct that key");
+            return ReportErrorAndReturnNull(
+                Codes.MissingKey, "a verb in 'other-site' needs 'other-cluster'; add or correct that key");
         if (value.Entries is not [var (key, arguments)])
-            return ReportErrorAndReturnNull(Codes.NotOneVerb, "'other-site' takes one verb, such as crash; 'for' stands beside it");
+            return ReportErrorAndReturnNull(
+                Codes.NotOneVerb, "'other-site' takes one verb, such as crash; 'for' stands beside it");
         if (otherContext.Verbs.Find(key.Value) is not { } kind)
             return ReportErrorAndReturnNull(
                 Codes.NotOneVerb,

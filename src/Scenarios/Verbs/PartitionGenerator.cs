@@ -83,7 +83,8 @@ internal sealed class PartitionGenerator(NodeSelectorResolver resolver)
         foreach (var first in _allNodes)
         {
             // Add cliques until the node is in a group, and shares one with each node that it reaches.
-            while (sharesGroupWith[first.Index].IsEmpty || !(reachable[first.Index] - sharesGroupWith[first.Index] - first).IsEmpty)
+            while (sharesGroupWith[first.Index].IsEmpty
+                || !(reachable[first.Index] - sharesGroupWith[first.Index] - first).IsEmpty)
             {
                 var uncovered = reachable[first.Index] - sharesGroupWith[first.Index] - first;
                 var group = GrowClique(first, reachable, uncovered);

@@ -343,7 +343,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         var cluster = reading.Cluster;
         var isTwoNode = reading.Values.Flag(value, "'two-node'", otherwise: false);
         var votes = (cluster.MemberNodes - change.Absent).Select(node => cluster.Nodes[node.Index].Votes);
-        if (isTwoNode && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0 || HasWatchdogWithoutPoisonPill(cluster)))
+        if (isTwoNode
+            && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0 || HasWatchdogWithoutPoisonPill(cluster)))
             reading.ReportError(
                 value.Place, Codes.Contradiction,
                 "'two-node' needs two members with one vote each, and no watchdog without a poison pill");

@@ -51,7 +51,8 @@ internal sealed record Recover(NodeSelector Nodes) : DirectVerb
         // The undo action: the members that the recovery left out return as new machines, with empty disks.
         return () =>
         {
-            foreach (var node in nodesToReplace) stage.Injector.ReplaceDisk(node, () => Restart.PowerOnOrStart(stage, node));
+            foreach (var node in nodesToReplace)
+                stage.Injector.ReplaceDisk(node, () => Restart.PowerOnOrStart(stage, node));
         };
     }
 }

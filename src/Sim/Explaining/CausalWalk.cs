@@ -55,7 +55,8 @@ internal sealed class CausalWalk(RecordedRun run)
             lastProgressEvent = Math.Max(lastProgressEvent, last.Number);
         }
 
-        if (RepeatedMessageFinder.Find(run, lastProgressEvent, eventNumber) is { } repeatedMessageClue) AddClueAndEnqueueCause(repeatedMessageClue);
+        if (RepeatedMessageFinder.Find(run, lastProgressEvent, eventNumber) is { } repeatedMessageClue)
+            AddClueAndEnqueueCause(repeatedMessageClue);
 
         if (lastProgressEvent > 0) _eventsToExplain.Enqueue(lastProgressEvent);
         Walk();

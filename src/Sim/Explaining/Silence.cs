@@ -27,7 +27,8 @@ internal static class Silence
         if (lostPackets.Any(packet => packet.WasCut))
         {
             // Prefer the last cut before the last lost packet. Blame a later cut only if there is no earlier one.
-            var cut = run.FindLastAction(lostPackets[^1].Number, IsLinkCut) ?? run.FindLastAction(eventNumber, IsLinkCut);
+            var cut =
+                run.FindLastAction(lostPackets[^1].Number, IsLinkCut) ?? run.FindLastAction(eventNumber, IsLinkCut);
             return cut?.Number;
         }
 

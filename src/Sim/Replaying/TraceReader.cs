@@ -65,7 +65,8 @@ public sealed class TraceReader
         if (sizes.Length != 2) throw CreateDamageFault("two numbers are expected here");
         var packedSize = (long)Math.Min(ParseNumber(sizes[0], NumberStyles.None), long.MaxValue);
         var unpackedSize = ParseNumber(sizes[1], NumberStyles.None);
-        if (unpackedSize > TraceHeader.MaxContentBytes) throw CreateDamageFault($"{unpackedSize} bytes are more than any trace has");
+        if (unpackedSize > TraceHeader.MaxContentBytes)
+            throw CreateDamageFault($"{unpackedSize} bytes are more than any trace has");
         // The digest covers the header lines before the digest's own line, and the compressed content.
         var header = _bytes.AsSpan(0, _position);
         var digest = ParseNumber(ReadHeaderLine(TraceHeader.Digest), NumberStyles.AllowHexSpecifier);
@@ -99,7 +100,8 @@ public sealed class TraceReader
             using var content = new MemoryStream();
             var buffer = new byte[1 << 16];
             // Stop once the declared size is exceeded, so that a damaged file cannot fill the memory.
-            while (content.Length <= unpackedSize && brotli.Read(buffer) is > 0 and var read) content.Write(buffer, 0, read);
+            while (content.Length <= unpackedSize && brotli.Read(buffer) is > 0 and var read)
+                content.Write(buffer, 0, read);
             if (content.Length == unpackedSize) return content.ToArray();
         }
         catch (InvalidDataException)

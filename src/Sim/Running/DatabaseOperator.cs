@@ -81,7 +81,8 @@ internal sealed class DatabaseOperator(
                 if (databaseRecord?.Procedure is not { } procedure || procedure.Goal.Task != task) return;
                 // The editor returns null if it accepts the edit.
                 if (!isVersionSet && procedure.Goal.GetRequiredParameters(procedure.Stage) is { } requiredVersion)
-                    isVersionSet = editor.AddEdit($"resource update {_resourceId} {requiredVersion.Parameters[0]}") is null;
+                    isVersionSet =
+                        editor.AddEdit($"resource update {_resourceId} {requiredVersion.Parameters[0]}") is null;
                 // From the stage Following on, the procedure cannot fail any more.
                 if (procedure.Stage >= DatabaseStage.Following) return;
                 if (procedure.Failure != "")

@@ -207,7 +207,8 @@ internal sealed class ScenarioRun
 
         // First case: the replicated state that held the clients' registers was lost, through more faults than any
         // cluster can survive.
-        if (workload.Kind == WorkloadKind.StateRegister && stateLoss is { IsBeyondBudget: true } && stateLoss.At <= result.At)
+        if (workload.Kind == WorkloadKind.StateRegister && stateLoss is { IsBeyondBudget: true }
+            && stateLoss.At <= result.At)
             return false;
 
         // Second case: no operation succeeded. A generated cluster may rightly never serve its clients, who then have

@@ -43,7 +43,8 @@ internal sealed class SimOperator(World world, WorldFacts facts, ActionScheduler
         // The expiry is a date in seconds on the node's clock. Zero means that the command does not expire.
         var lifetimeSeconds = (long)Math.Ceiling(lifetime.TotalSeconds);
         var expiryDate = lifetimeSeconds == 0 ? 0 : world.Nodes[node.Index].Date + lifetimeSeconds;
-        var tracked = new Order(new(action, node, subject) { Until = expiryDate, Lifetime = lifetimeSeconds }, subjectCommands);
+        var tracked =
+            new Order(new(action, node, subject) { Until = expiryDate, Lifetime = lifetimeSeconds }, subjectCommands);
         foreach (var earlier in subjectCommands.InForce.FindAll(each => Supersedes(tracked.Command, each.Command)))
         {
             subjectCommands.InForce.Remove(earlier);

@@ -112,5 +112,6 @@ internal sealed class SimRecovery(World world, AppliedFiles applied, ActionSched
     /// </summary>
     private void SendRequest<T>(NodeId node, ClientRequest request, Action<T?> onDone)
         where T : ClientAnswer =>
-        new SimCall(world.Nodes[node.Index], answer => scheduler.After(delay: 0, () => onDone(answer as T))).Send(request);
+        new SimCall(world.Nodes[node.Index], answer => scheduler.After(delay: 0, () => onDone(answer as T)))
+            .Send(request);
 }

@@ -47,7 +47,8 @@ internal sealed class SimStage(
     public void RecordDecision(ResolvedVerb resolvedVerb)
     {
         if (!resolvedVerb.AffectsNoNode) world.CoverageCounter.Coverage.CountFault(resolvedVerb.Verb);
-        foreach (var action in resolvedVerb.Actions) actions.Add(new Deed(Now, action, resolvedVerb.For, resolvedVerb.Step));
+        foreach (var action in resolvedVerb.Actions)
+            actions.Add(new Deed(Now, action, resolvedVerb.For, resolvedVerb.Step));
         if (!resolvedVerb.AffectsNoNode)
         {
             world.Truth.OnFaultChanged();

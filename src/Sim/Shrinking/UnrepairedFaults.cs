@@ -19,7 +19,8 @@ internal static class UnrepairedFaults
     private static int CountUnrepaired(YamlMapping file, VerbList verbs)
     {
         var steps = (file.Find("steps") as YamlSequence)?.Items ?? [];
-        YamlNode[] otherClusterSteps = [.. steps.OfType<YamlMapping>().Select(UnwrapOtherSiteStep).OfType<YamlMapping>()];
+        YamlNode[] otherClusterSteps =
+            [.. steps.OfType<YamlMapping>().Select(UnwrapOtherSiteStep).OfType<YamlMapping>()];
         return CountUnrepaired(steps, verbs) + CountUnrepaired(otherClusterSteps, verbs);
     }
 

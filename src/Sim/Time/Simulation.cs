@@ -85,12 +85,14 @@ internal sealed class Simulation(SlotInputBuffer? reorderBuffer = null)
     public List<(long Time, ScheduledEvent Occurrence)> Remove(Predicate<ScheduledEvent> matches)
     {
         var removed = _queue.Remove(matches);
-        if (reorderBuffer is not null) removed.AddRange(reorderBuffer.Remove(matches).Select(occurrence => (Now, occurrence)));
+        if (reorderBuffer is not null)
+            removed.AddRange(reorderBuffer.Remove(matches).Select(occurrence => (Now, occurrence)));
         return removed;
     }
 
     private void Push(long time, in ScheduledEvent occurrence) =>
-        _queue.Push(reorderBuffer is null ? time : reorderBuffer.GetDeliveryTime(time, occurrence), occurrence, EventCount);
+        _queue.Push(
+            reorderBuffer is null ? time : reorderBuffer.GetDeliveryTime(time, occurrence), occurrence, EventCount);
 
     private void Dispatch(in ScheduledEvent occurrence, long cause)
     {

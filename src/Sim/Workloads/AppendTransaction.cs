@@ -83,7 +83,8 @@ internal sealed class AppendTransaction(
         if (parts.All(each => each.HasBeenRead))
         {
             var reads = parts.SelectMany(each => each.Reads).ToDictionary();
-            workload.RecordTransaction(new ListTransaction(valueToAppend, reads, [.. parts.SelectMany(each => each.Appends)]));
+            workload.RecordTransaction(
+                new ListTransaction(valueToAppend, reads, [.. parts.SelectMany(each => each.Appends)]));
             // Worked means that the branch has done its work, and is ready to be prepared.
             _reports.AddRange(parts.Select(each =>
                 new BranchReport(

@@ -53,7 +53,8 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
         }
 
         var parts =
-            World.Nodes.Where(_ => random.CoinFlip()).Select(store => new AppendTransactionPart(store, [.. DrawKeys(random)]));
+            World.Nodes.Where(_ => random.CoinFlip())
+                .Select(store => new AppendTransactionPart(store, [.. DrawKeys(random)]));
         var value = string.Create(CultureInfo.InvariantCulture, $"{++_lastValue}");
         new AppendTransaction(this, node, random, value, [.. parts]).Begin();
     }

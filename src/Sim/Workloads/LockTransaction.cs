@@ -40,7 +40,8 @@ internal sealed class LockTransaction(
         {
             if (response.Outcome == LockOutcome.Deadlock && workload.HighestPriorityTransaction == this)
                 Ledger.Blame(
-                    $"the transaction with the highest priority is refused '{lockNames[_acquiredCount]}' in a deadlock");
+                    $"the transaction with the highest priority is refused '{lockNames[_acquiredCount]}' "
+                    + $"in a deadlock");
             OnEnded();
             return;
         }

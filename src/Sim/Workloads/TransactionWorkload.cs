@@ -102,7 +102,8 @@ internal sealed class TransactionWorkload : SimWorkload, ITimerTarget
         var firstStoreIndex = random.Below(_stores.Length);
         var storeCount = 1 + random.Below(_stores.Length);
         SimTransactionStore[] usedStores =
-            [.. Enumerable.Range(0, (int)storeCount).Select(number => _stores[(firstStoreIndex + number) % _stores.Length])];
+            [.. Enumerable.Range(0, (int)storeCount)
+                .Select(number => _stores[(firstStoreIndex + number) % _stores.Length])];
         // The commit may require the quorum of a process group. Another workload's clients join g0, which has no quorum
         // rule, and g1, which has one.
         var group = _usesGroupQuorum ? random.OneOf("g0", "g1", "g1", EmptyGroup) : "";

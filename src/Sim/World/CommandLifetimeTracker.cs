@@ -30,7 +30,8 @@ internal sealed class CommandLifetimeTracker(World world)
     }
 
     public bool MayHaveExpired(int group, long until) => AttemptsFor(group, until)
-        .Any(each => MayCountdownHaveEnded(each) || (each.ExpiresByDate && world.Nodes.Any(node => node.Date >= until)));
+        .Any(
+            each => MayCountdownHaveEnded(each) || (each.ExpiresByDate && world.Nodes.Any(node => node.Date >= until)));
 
     /// <summary>
     /// Whether the lifetime has certainly ended: no attempt is unanswered, there is a coordinator, and no node still

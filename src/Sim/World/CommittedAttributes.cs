@@ -41,7 +41,8 @@ internal sealed class CommittedAttributes(World world)
         var namesInRule = _writes.Keys.Where(name => name.Owner == cluster.NameOf(node)
             && conditions.Any(each => (each as AttributeCondition)?.Attribute == name.Name)).ToList();
         var values =
-            namesInRule.Select(name => new AttributeValue(name, GetCurrentValue(name))).Where(each => each.Value is not null);
+            namesInRule.Select(name => new AttributeValue(name, GetCurrentValue(name)))
+                .Where(each => each.Value is not null);
         // The result is null if the rule cannot be decided, which is no ban either.
         var isMatch = new PlacementRuleEvaluator(cluster, [.. values], nowUnixSeconds: null).Evaluate(rule, node);
         if (isMatch != true) return null;
@@ -88,7 +89,8 @@ internal sealed class CommittedAttributes(World world)
         var mayNotKnowCommit = world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(lastWrite.Commit.View) <= 0;
         if (mayNotKnowCommit) return;
         if (ReplicatedStateLostExemption.Excuses(world.Facts, OperatorsTestbed.Answered.Id)) return;
-        if (SurvivorGivenUpExemption.Excuses(world.Facts, IsLastWriteAbandoned(write.Name), OperatorsTestbed.Answered.Id)) return;
+        if (SurvivorGivenUpExemption.Excuses(
+            world.Facts, IsLastWriteAbandoned(write.Name), OperatorsTestbed.Answered.Id)) return;
         world.ReportWrongAnswer(
             $"{world.Configuration.NameOf(node)} confirms a write of {write.Name.Name} of {write.Name.Owner}, "
             + "which is not committed");

@@ -45,7 +45,8 @@ internal sealed class DryRunChecker(World world) : IChecker
 
     private long Now => world.Simulation.Now;
 
-    private SimNode? Coordinator => world.Nodes.FirstOrDefault(node => FindPlanningManager(node) is { IsCoordinator: true });
+    private SimNode? Coordinator =>
+        world.Nodes.FirstOrDefault(node => FindPlanningManager(node) is { IsCoordinator: true });
 
     /// <summary>
     /// Whether the cluster is quiet enough for a comparison. The step that gives the command has already counted as one
@@ -85,7 +86,8 @@ internal sealed class DryRunChecker(World world) : IChecker
         var answerParts = request.Answer(stack.Context.Configuration).Cast<Previewed>().ToArray();
 
         // A move whose flag IsMove is false is forced, so the cluster will carry it out despite the objection.
-        if (command is { Action: OperatorAction.Move, IsMove: false }) answerParts[0] = answerParts[0] with { Objection = "" };
+        if (command is { Action: OperatorAction.Move, IsMove: false })
+            answerParts[0] = answerParts[0] with { Objection = "" };
         if (!isQuiet || answerParts[0].Outcome != OperatorOutcome.Done) return;
         var predicted = new PredictedState(world, answerParts);
         _comparison = new Comparison(sent, predicted, ComputeInputFingerprint(predicted)) { ChangedAt = Now };
@@ -233,7 +235,8 @@ internal sealed class DryRunChecker(World world) : IChecker
             is not { } stack) return "";
         var endingNodeNames = predicted.EndingNodes.Select(world.Configuration.NameOf);
         var attributes = stack.Of<IAttributes>().All.Changes
-            .Where(each => !endingNodeNames.Contains(each.Name.Owner) && each.Name.Scope != AttributeName.DatabaseScope);
+            .Where(
+                each => !endingNodeNames.Contains(each.Name.Owner) && each.Name.Scope != AttributeName.DatabaseScope);
         var tickets = string.Join(' ', stack.StatusOf("tickets")?.Values ?? []);
         return $"{stack.Context.Configuration.Agreed.Number} {string.Join(' ', attributes)} {tickets}";
     }

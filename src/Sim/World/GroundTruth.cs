@@ -279,7 +279,8 @@ internal sealed class GroundTruth
             _world.Exemptions.Settling.OnMonitorBegins(node, call.Resource, _world.Simulation.Now, call.Timeout);
         if (call is { Action: AgentAction.Notify, News: { } update })
             _notificationCheckers[call.Resource]?.OnNotified(node, call.Definition.Id, update);
-        else if (call.Action.ChangesInstance()) _notificationCheckers[call.Resource]?.OnActionStarted(node, call.Action);
+        else if (call.Action.ChangesInstance())
+            _notificationCheckers[call.Resource]?.OnActionStarted(node, call.Action);
         var isStop = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
         if (isStop) DryRuns.OnStop(call.Resource, node);
         var changesState = isStop || call.Action is AgentAction.Start or AgentAction.Promote or AgentAction.Demote;

@@ -44,7 +44,8 @@ internal sealed class LostCommandTracker(World world)
     public bool IsBannedAgain(int resource, NodeId node)
     {
         var group = world.Configuration.FindGroupWith(world.Configuration.Resources[resource].Id);
-        return IsInForceAgain(OperatorAction.Ban, node, group, state => GetGroupSettings(group, state).Banned.Contains(node));
+        return IsInForceAgain(
+            OperatorAction.Ban, node, group, state => GetGroupSettings(group, state).Banned.Contains(node));
     }
 
     /// <summary>Returns what operators have set for the group. A property is null if they have not set it.</summary>

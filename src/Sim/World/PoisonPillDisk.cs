@@ -84,7 +84,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
                 UnregisteredNodes = isRegistered ? UnregisteredNodes - call.Target : UnregisteredNodes + call.Target;
             }
 
-            reply = reply with { Life = faultKind == DeviceFaultKind.Lie ? 0 : slot.PillIncarnation, Reader = slot.RegisteredIncarnation };
+            reply = reply with { Life = faultKind == DeviceFaultKind.Lie ? 0 : slot.PillIncarnation,
+                Reader = slot.RegisteredIncarnation };
         }
         else
         {

@@ -546,7 +546,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var isMisleading = outcome == AgentOutcome.Exited && (isExpected || (isProbe && exitCode != GeneralError));
         if (run.PerformsAction && run.Call.Action != AgentAction.Notify)
             _world.Truth.OnStateReported(resource.Index, _node.Id, isProbe);
-        else if (!run.PerformsAction && isMisleading) _world.Truth.Resource(resource.Index).UnnoticedChangeOn += _node.Id;
+        else if (!run.PerformsAction && isMisleading)
+            _world.Truth.Resource(resource.Index).UnnoticedChangeOn += _node.Id;
 
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         // The digest stands for the reply in the hash of the run.

@@ -113,7 +113,8 @@ internal sealed class SimArbiter(World world, string name) : IArbiterPorts, IDis
 
     void IDisk.Write(long sequence, Record record) => QueueWrite(sequence, Encode(record), record);
 
-    void IDisk.Delete(long sequence, RecordRange range) => QueueWrite(sequence, StoreChange.Delete(range), record: null);
+    void IDisk.Delete(long sequence, RecordRange range) =>
+        QueueWrite(sequence, StoreChange.Delete(range), record: null);
 
     private StoreChange Encode(Record record)
     {

@@ -59,7 +59,8 @@ internal sealed class SimDatabase(World world, int resource, bool isSynchronous)
         AccountForWrites();
         var promotion = new DataPromotion(node, resource, _acknowledgedWrites, _protectedWrites, PositionOf(node))
         {
-            IsStatusDiscardedByOperator = world.Truth.Prohibitions.Attributes.IsLastWriteAbandoned(StatusAttributeOf(node)),
+            IsStatusDiscardedByOperator =
+                world.Truth.Prohibitions.Attributes.IsLastWriteAbandoned(StatusAttributeOf(node)),
         };
         _acknowledgedWrites = promotion.RetainedWrites;
         _protectedWrites = promotion.RetainedWrites;

@@ -327,7 +327,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
         var remaining = isCoveredByLastSync ? _slowSyncBatch.Left : newBatchSize;
         _slowSyncBatch = (_syncGeneration, remaining - 1);
         _world.Simulation
-            .Schedule(isCoveredByLastSync ? 0 : _random.Draw(Latency), new ScheduledEvent(this, SyncedCode, _syncGeneration));
+            .Schedule(
+                isCoveredByLastSync ? 0 : _random.Draw(Latency), new ScheduledEvent(this, SyncedCode, _syncGeneration));
     }
 
     private readonly record struct Pending(long Sequence, StoreChange Change);

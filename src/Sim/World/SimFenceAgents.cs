@@ -47,7 +47,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     /// </summary>
     public ClusterConfiguration ApplyAgentScopes(ClusterConfiguration file, ClusterConfiguration? running)
     {
-        var scoped = AgentScopes.ApplyScopes(RemoveScopeAnnotations(file), running, device => AgentScopes.ApplyRememberedUnfencing(
+        var scoped = AgentScopes.ApplyScopes(
+            RemoveScopeAnnotations(file), running, device => AgentScopes.ApplyRememberedUnfencing(
             GetAbilities(device, acceptsCachedFailure: true),
             IsRememberedAsUnfencing(device),
             _reportedByPeers.Contains(device.Agent)));
@@ -64,7 +65,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
     {
         _reportedByPeers.Clear();
         if (node.Disk.Error == "")
-            _storedUnfencingAgents = (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Program.File)]);
+            _storedUnfencingAgents =
+                (node.Disk.ReplacementCount, [.. AgentScopes.GetUnfencingAgents(node.Program.File)]);
     }
 
     /// <summary>
@@ -124,7 +126,8 @@ internal sealed class SimFenceAgents(World world, SimNode node) : IWorldPart
 
     /// <summary>Whether the stored list names the device's agent. The list is lost when the disk is replaced.</summary>
     private bool IsRememberedAsUnfencing(FencingDevice device) =>
-        _storedUnfencingAgents.Disk == node.Disk.ReplacementCount && _storedUnfencingAgents.Agents.Contains(device.Agent);
+        _storedUnfencingAgents.Disk == node.Disk.ReplacementCount
+            && _storedUnfencingAgents.Agents.Contains(device.Agent);
 
     private long NextRetryDelay() => AgentScopes.GetRetryDelay(node.Program.File, _retryCount++).Ticks;
 

@@ -46,7 +46,8 @@ internal sealed record FileRecipe(
         if (!isFencedPair) return withoutTwoNode;
         var membersWithZoneOrOtherVotes =
             withoutTwoNode.MemberNodes.Where(node => withoutTwoNode.Nodes[node.Index] is not { Votes: 1, Zone: "" });
-        var qualifiesForTwoNode = membersWithZoneOrOtherVotes.IsEmpty && withoutTwoNode.Fencing.All(device => device.IsShared);
+        var qualifiesForTwoNode =
+            membersWithZoneOrOtherVotes.IsEmpty && withoutTwoNode.Fencing.All(device => device.IsShared);
         return qualifiesForTwoNode ? (change with { IsTwoNode = true }).AppliedTo(Edited) : withoutTwoNode;
     }
 

@@ -15,7 +15,8 @@ namespace Ocf.Sim;
 /// database's entry in the replicated state, which names the elected primary and the current procedure, such as a
 /// restore.
 /// </remarks>
-internal sealed class SimKeeper(World world, SimReplication replication, NodeId nodeId, int resource, RandomSource random)
+internal sealed class SimKeeper(
+    World world, SimReplication replication, NodeId nodeId, int resource, RandomSource random)
     : IWorldPart
 {
     private const int PollMs = 250;
@@ -92,7 +93,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
 
     /// <summary>Whether the rules would let this copy be promoted, given the nodes on which an instance runs.</summary>
     public bool IsEligible(NodeSet running) => Settings is { } settings && _connection?.State is { } state
-        && Succession.GetPromotionScore(state, settings.GetAllowedNodes(Node.Program.File), running & Members, nodeId) >= 0;
+        && Succession.GetPromotionScore(
+            state, settings.GetAllowedNodes(Node.Program.File), running & Members, nodeId) >= 0;
 
     public void Start()
     {
@@ -234,7 +236,8 @@ internal sealed class SimKeeper(World world, SimReplication replication, NodeId 
     };
 
     private CopyInput BuildInput(DatabaseSettings settings) => new(
-        settings, nodeId, settings.GetAllowedNodes(Node.Program.File), Members, _connection?.State, Server.BuildReport(),
+        settings, nodeId, settings.GetAllowedNodes(Node.Program.File), Members, _connection?.State,
+        Server.BuildReport(),
         Server.Details with { KillCount = _killCount, OwnsArchive = HasCheckedArchive }, _promotionId,
         Node.Now - _promotionRequestedOrDoneAt)
     {

@@ -73,7 +73,8 @@ internal sealed class SimNetwork
     public void Send(NodeId from, NodeSet to, Message message)
     {
         ref var lastEncoded = ref _lastEncodedBySender[from.Index];
-        if (!ReferenceEquals(lastEncoded.Original, message)) lastEncoded = Encode(_world.Nodes[from.Index].Program.Level, message);
+        if (!ReferenceEquals(lastEncoded.Original, message))
+            lastEncoded = Encode(_world.Nodes[from.Index].Program.Level, message);
         foreach (var receiver in to) Send(from, receiver, lastEncoded);
     }
 

@@ -255,7 +255,8 @@ internal sealed class SimNode : IWorldPart, IClock
         var stack = _world.BuildStack(Id);
         var host = new NodeHost(Id, stack, ports, _world)
         {
-            Speaks = Program.OnDaemonStarting(), Evidence = Program.Evidence, IncarnationKnownToPeers = _incarnationKnownToPeers,
+            Speaks = Program.OnDaemonStarting(), Evidence = Program.Evidence,
+            IncarnationKnownToPeers = _incarnationKnownToPeers,
 
             // Derived from a hash instead of a random choice, so that identities also differ in a shrunk run.
             Entropy = StableHash.Mix(StableHash.Mix(StableHash.Of($"{Id}"), (ulong)IncarnationCount), (ulong)now),
@@ -265,7 +266,8 @@ internal sealed class SimNode : IWorldPart, IClock
         _world.Truth.OnDaemonChanged(Id, isRunning: true, "starts its daemon");
         var clockIncarnation = Incarnations.FromWallClock(Clock.GetUnixMilliseconds(now));
         // The third argument identifies the boot.
-        host.Start(_world.RecordCache.Decode(store), clockIncarnation, $"{PowerGeneration}.{_cleanDepartureCount}", Date);
+        host.Start(
+            _world.RecordCache.Decode(store), clockIncarnation, $"{PowerGeneration}.{_cleanDepartureCount}", Date);
         Disk.RecordStart(host.Incarnation);
         Disk.Space.OnStart();
         if (_world.Network.Cables.Unplugged.Contains(Id))

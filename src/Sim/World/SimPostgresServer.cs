@@ -131,7 +131,8 @@ internal sealed class SimPostgresServer(
 
     /// <summary>Whether a part of the data is out of reach or was lost, so that the copy counts as partial.</summary>
     public bool IsIncomplete =>
-        _hasReplayedWithoutTablespace || HasFault(DatabaseFault.LosesTablespace) || (IsDown && HasFault(DatabaseFault.CannotFlush));
+        _hasReplayedWithoutTablespace || HasFault(DatabaseFault.LosesTablespace)
+            || (IsDown && HasFault(DatabaseFault.CannotFlush));
 
     /// <summary>
     /// Whether a fault has changed the data since the server last started, so that its last report may be wrong.
@@ -140,7 +141,8 @@ internal sealed class SimPostgresServer(
 
     /// <summary>Whether a state change is imminent. The real keeper then polls faster, or is woken.</summary>
     public bool IsAboutToChange =>
-        !IsBroken && (_storedReport.Server == ServerState.Starting || Link.IsChecking || Link.HasReceiver != Link.MayConnect);
+        !IsBroken
+            && (_storedReport.Server == ServerState.Starting || Link.IsChecking || Link.HasReceiver != Link.MayConnect);
 
     public SimUpstreamLink Link { get; } = new(replication, random);
 
@@ -156,17 +158,21 @@ internal sealed class SimPostgresServer(
     public bool IsRepairing => _storedReport.Job != CopyJob.None;
 
     /// <summary>Whether the server streams from a primary and has caught up.</summary>
-    public bool IsStreaming => _streamingSource is { IsPrimary: true } && Wal?.End + _lagWrites >= _streamingSource.Wal?.End;
+    public bool IsStreaming =>
+        _streamingSource is { IsPrimary: true } && Wal?.End + _lagWrites >= _streamingSource.Wal?.End;
 
-    public bool IsAcknowledging => IsPrimary && (_effectiveRule.IsAlone || AwaitedStandbys.Any(each => each.IsStreaming));
+    public bool IsAcknowledging =>
+        IsPrimary && (_effectiveRule.IsAlone || AwaitedStandbys.Any(each => each.IsStreaming));
 
     /// <summary>For a primary: the last write that its synchronous replication rule lets it acknowledge now.</summary>
-    public long LastAcknowledgedWrite => (_effectiveRule.IsAlone ? Wal?.End : AwaitedStandbys.Max(each => each.Wal?.End)) ?? 0;
+    public long LastAcknowledgedWrite =>
+        (_effectiveRule.IsAlone ? Wal?.End : AwaitedStandbys.Max(each => each.Wal?.End)) ?? 0;
 
     /// <summary>The standbys that acknowledge this primary's writes and that its rule names.</summary>
     private IEnumerable<SimPostgresServer> AwaitedStandbys =>
         replication.Servers
-            .Where(each => (each._streamingSource ?? each._misledPrimary) == this && _effectiveRule.Awaited.Contains(each.Name));
+            .Where(each =>
+                (each._streamingSource ?? each._misledPrimary) == this && _effectiveRule.Awaited.Contains(each.Name));
 
     private bool IsFlushing => IsPrimary && !HasFault(DatabaseFault.CannotFlush);
 
@@ -260,7 +266,8 @@ internal sealed class SimPostgresServer(
         if (IsIncomplete) return _storedReport with { Data = CopyData.Partial, IsIncomplete = true };
         if (Wal is not { } wal) return _storedReport;
         // A position that is not final may be reported too low.
-        if (!IsPositionFinal && (IsReplaying || _streamingSource is { IsPrimary: true })) wal = wal.UpTo(wal.End - _lagWrites);
+        if (!IsPositionFinal && (IsReplaying || _streamingSource is { IsPrimary: true }))
+            wal = wal.UpTo(wal.End - _lagWrites);
         return _storedReport with
         {
             System = wal.Timeline.System, Position = wal.Position, Forks = wal.History.LastForks,
@@ -299,7 +306,8 @@ internal sealed class SimPostgresServer(
         InstallData(wal);
     }
 
-    public void RecordFollowObstacle(FollowObstacle obstacle) => _storedReport = _storedReport with { Obstacle = obstacle };
+    public void RecordFollowObstacle(FollowObstacle obstacle) =>
+        _storedReport = _storedReport with { Obstacle = obstacle };
 
     public void Create()
     {
@@ -337,12 +345,14 @@ internal sealed class SimPostgresServer(
     public void Stop(bool isClean)
     {
         // In a clean stop, each standby that has caught up receives the rest of the WAL.
-        foreach (var standby in replication.Servers.Where(each => isClean && each._streamingSource == this && each.IsStreaming))
+        foreach (var standby in replication.Servers
+            .Where(each => isClean && each._streamingSource == this && each.IsStreaming))
         {
             standby.Wal = Wal;
             standby._streamTimesOutAtMs = 0;
         }
-        if (_storedReport.Server != ServerState.Down) _unreplayedWrites = isClean && IsPrimary ? 0 : random.Between(0, 2000);
+        if (_storedReport.Server != ServerState.Down)
+            _unreplayedWrites = isClean && IsPrimary ? 0 : random.Between(0, 2000);
         // Detach below tells the source that this standby is gone. After an unclean stop the source must not learn
         // that, and keeps the sender until its timeout.
         if (!isClean) _streamingSource = null;
@@ -422,7 +432,8 @@ internal sealed class SimPostgresServer(
         if (_streamingSource is not { Wal: { } sourceWal } source || Wal is not { } ownWal) return;
 
         // Receive as much as the rate allows, but stay behind a primary by the lag.
-        var end = Math.Min(ownWal.End + elapsedMs * CatchUpWritesPerMs, sourceWal.End - (source.IsPrimary ? _lagWrites : 0));
+        var end =
+            Math.Min(ownWal.End + elapsedMs * CatchUpWritesPerMs, sourceWal.End - (source.IsPrimary ? _lagWrites : 0));
         if (end > ownWal.End && !HasFault(DatabaseFault.CannotFlush))
         {
             ownWal = sourceWal.UpTo(end);
@@ -555,7 +566,8 @@ internal sealed class SimPostgresServer(
         if (_hasFetchFailed) return;
         Wal = history.UpTo(ownWal.End + WritesPerFetch);
         _replayedAtMs = Now + random.Between(0, 500);
-        _storedReport = _storedReport with { NewestTimeline = Math.Max(_storedReport.NewestTimeline, Wal.Value.Timeline.Number) };
+        _storedReport =
+            _storedReport with { NewestTimeline = Math.Max(_storedReport.NewestTimeline, Wal.Value.Timeline.Number) };
     }
 
     private void InstallData(SimWal wal)

@@ -68,7 +68,8 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
     /// <param name="localWalFiles">The WAL that is on this node.</param>
     /// <param name="lastPrimaryWal">For an upgrade: the data of the last primary, if this node has it.</param>
     public void BeginJob(
-        DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) currentData, SimWalRange[] localWalFiles,
+        DatabaseRecord record, DatabaseProcedure procedure, (SimWal?, LocalCopy) currentData,
+        SimWalRange[] localWalFiles,
         SimWal? lastPrimaryWal)
     {
         // A repeated job keeps the data that the first attempt set aside.
@@ -183,7 +184,8 @@ internal sealed class SimProcedureWorker(SimReplication replication, RandomSourc
             requestedWal = replication.Archive.FindLatest(record.System, record.Timeline, _setAsideDatabase.Wal);
         else requestedWal = replication.Writes.FindRestoreTarget(goal.Time);
         if (requestedWal is not { } target) return null;
-        var reached = replication.Archive.Replay(target, [.. _setAsideWalFiles, .. _replacedWalFiles, .. _fetchedWalFiles]);
+        var reached =
+            replication.Archive.Replay(target, [.. _setAsideWalFiles, .. _replacedWalFiles, .. _fetchedWalFiles]);
         return goal.TakesAllWal || reached == target ? reached : null;
     }
 }

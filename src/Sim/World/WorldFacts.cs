@@ -125,7 +125,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
 
     public bool IsStandby(NodeId node) => OperatorIntent.IsStandby(node);
 
-    public bool MayBeStandby(NodeId node) => OperatorIntent.MayBeStandby(node) || LostCommands.IsNodeOutOfServiceAgain(node);
+    public bool MayBeStandby(NodeId node) =>
+        OperatorIntent.MayBeStandby(node) || LostCommands.IsNodeOutOfServiceAgain(node);
 
     public ResourceTruth Resource(int resource) => world.Truth.Resource(resource);
 
@@ -173,7 +174,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
         OperatorIntent.MayBeBanned(resource, node) || LostCommands.IsBannedAgain(resource, node);
 
     /// <summary>Whether the group should run, according to the configuration and the operators' commands.</summary>
-    public bool IsWanted(int group) => OperatorIntent.ShouldRun(group) && !LostCommands.IsGroupDisabledOrUnmanagedAgain(group);
+    public bool IsWanted(int group) =>
+        OperatorIntent.ShouldRun(group) && !LostCommands.IsGroupDisabledOrUnmanagedAgain(group);
 
     /// <summary>
     /// Returns whether the resource can be expected to run on the node. It cannot in these cases. Its agent gives false

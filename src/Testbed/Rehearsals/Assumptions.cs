@@ -136,7 +136,8 @@ internal sealed class Assumptions(ClusterConfiguration configuration, RehearsedC
     /// </summary>
     private bool HasFenceRaceWithoutDelay()
     {
-        var headStart = configuration.Properties.PriorityFencingDelay + PairHeadStart.GetDefaultHeadStart(cluster.Cluster);
+        var headStart =
+            configuration.Properties.PriorityFencingDelay + PairHeadStart.GetDefaultHeadStart(cluster.Cluster);
         return headStart == TimeSpan.Zero
             && configuration.Fencing.Any(CutsPower)
             && configuration.Fencing.All(each => each.LongestDelay + each.AgentDelay == TimeSpan.Zero);

@@ -43,7 +43,8 @@ public sealed class CommandedModesTests
         var set = Set(Plain, $"{mode}=true");
         Assert.Equal(set, Apply(set, CommandedModes.PreserveModesInRollback(set, Plain)));
         Assert.Equal(
-            [(mode, true)], CommandedModes.FindDifferingModes(CommandedModes.PreserveModesInRollback(set, Plain), Plain));
+            [(mode, true)],
+            CommandedModes.FindDifferingModes(CommandedModes.PreserveModesInRollback(set, Plain), Plain));
         Assert.Equal(Plain, Apply(set, CommandedModes.OverrideModes(set, Plain)));
         Assert.Equal(Plain, Apply(Plain, CommandedModes.PreserveModesInRollback(Plain, set)));
     }

@@ -21,7 +21,8 @@ internal static class ConstraintFixes
         },
         new("a-node-alone-ignores-orders", "instantiation", "Resources/Instantiation/StopPlan.cs",
             "if (_waitReasons[step.Index] is { } cached)",
-            "if (getIncomingEdges(step).Any() && ON) return WaitReason.None; if (_waitReasons[step.Index] is { } cached)",
+            "if (getIncomingEdges(step).Any() && ON) return WaitReason.None; if (_waitReasons[step.Index] "
+            + "is { } cached)",
             "A node without quorum stops everything at once.")
         { Breaks = ["S17"], Needs = Has("store") },
         new("a-node-alone-notifies-no-agent", "instantiation", "Resources/Instantiation/AgentCalls.cs",

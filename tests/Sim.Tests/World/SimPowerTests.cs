@@ -182,7 +182,8 @@ public sealed class SimPowerTests
     }
 
     private static void Break(ToyWorld toys, DeviceFaultKind how, int takes = 0) =>
-        toys.World.FenceDevices[0].AddFault(new DeviceFault(how, null, SpanDistribution.Fixed(TimeSpan.FromSeconds(takes))));
+        toys.World.FenceDevices[0]
+            .AddFault(new DeviceFault(how, null, SpanDistribution.Fixed(TimeSpan.FromSeconds(takes))));
 
     private static ToyWorld Begin(ulong seed = 1, int nodes = 2)
     {

@@ -315,7 +315,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
         // write must not be postponed if votes, devices, addresses or keys change.
         var keepsAllKeys = RunningFile is { } running && running.KeyFiles.SequenceEqual(file.KeyFiles);
         var mayWriteLater = _canApplyLive && keepsAllKeys
-            && GetSettingsNeedingImmediateWrite(context.Configuration).SequenceEqual(GetSettingsNeedingImmediateWrite(next));
+            && GetSettingsNeedingImmediateWrite(context.Configuration)
+                .SequenceEqual(GetSettingsNeedingImmediateWrite(next));
         effects.Ask(new InstallRevision(
             EnterPhase(Phase.Installing), file, next, _canApplyLive) { MayWriteLater = mayWriteLater });
     }

@@ -174,7 +174,8 @@ internal sealed class ChangeAttempt(
         if (Answer is not null || IsInvalidated || MayHaveCommitted) return;
         var hasViewChanged = _canCommit && context.View?.Id != _view;
         var hasConfigurationChanged =
-            _checkedAgainstConfiguration is not null && !ReferenceEquals(_checkedAgainstConfiguration, context.Configuration);
+            _checkedAgainstConfiguration is not null
+                && !ReferenceEquals(_checkedAgainstConfiguration, context.Configuration);
         IsInvalidated = hasViewChanged || hasConfigurationChanged;
         if (IsInvalidated || IsWaiting) return;
         if (_file is not { } file || follower.RunningFile is not { } running) return;
@@ -343,7 +344,8 @@ internal sealed class ChangeAttempt(
             request.SkipsAgents ? [] : ChangeRules.FindRedefinedResources(context.Configuration, file.Cluster);
         var remainingKeyIndex = ChangeRules.FindRemainingKeyIndex(running, file);
         // With nothing to inspect, the result is empty and needs no call.
-        if (resources.Count == 0 && remainingKeyIndex is null) return new ChangeInspected(Id: 0, ParameterErrors: [], NodeSet.Empty);
+        if (resources.Count == 0 && remainingKeyIndex is null)
+            return new ChangeInspected(Id: 0, ParameterErrors: [], NodeSet.Empty);
         StartCall(new InspectChange(context.NextId(), resources, remainingKeyIndex), effects);
         return null;
     }

@@ -130,7 +130,8 @@ internal sealed class ChangeQueue(ChangeContext context, RevisionFollower follow
         var isOutcomeUnknown = attempt is not null && (_mayHaveCommitted || attempt.MayHaveCommitted);
         var reason = $"timed out: {attempt?.WaitReason ?? "earlier changes are under way"}";
         CompleteChange(index,
-            CreateFailure(context, isOutcomeUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, reason), effects);
+            CreateFailure(context, isOutcomeUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable, reason),
+            effects);
     }
 
     /// <summary>

@@ -364,7 +364,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             blockingEvent = "an outage of the network";
         if (blockingEvent is not null)
             yield return new Objection(
-                $"after {blockingEvent} the kernel's DLM would block until its nodes are fenced; force the change after: "
+                $"after {blockingEvent} the kernel's DLM would block until its nodes are fenced; force the "
+                + $"change after: "
                 + $"ocf resource disable {dlm.Id}", CanBeForced: true);
     }
 
@@ -402,7 +403,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
             // In a two-node cluster, an absent peer does not learn of the change. If that peer may start alone, it
             // would treat this node as reset after the timeout of the old watchdog.
             var isPeerAbsent = !context.PresentNodes.Contains(_current.MemberNodes);
-            var mayAbsentPeerRelyOnOldWatchdog = isPresent && hasWatchdog && PairRules.MayStartAlone(_current) && isPeerAbsent;
+            var mayAbsentPeerRelyOnOldWatchdog =
+                isPresent && hasWatchdog && PairRules.MayStartAlone(_current) && isPeerAbsent;
             return mayAbsentPeerRelyOnOldWatchdog
                 ? new Objection($"'{name}' would be reset, because its peer may rely on its present watchdog; "
                     + "first bring the peer back", CanBeForced: true)

@@ -38,9 +38,11 @@ internal static class DeviceCorrection
         if (requested is null || requested.IsWatchdog || current.IsWatchdog) return current;
         // Cuts is the device's fencing scope: whether it cuts a node's power, network or storage.
         var isSameKind =
-            (current.Cuts, current.IsHeuristic, current.IsKdump) == (requested.Cuts, requested.IsHeuristic, requested.IsKdump);
+            (current.Cuts, current.IsHeuristic, current.IsKdump) == (requested.Cuts, requested.IsHeuristic,
+                requested.IsKdump);
         // Parameters meant for other targets could power off the wrong machine and report the peer as fenced.
-        if (!isSameKind || current.Targets != requested.Targets || !current.Resources.SequenceEqual(requested.Resources))
+        if (!isSameKind || current.Targets != requested.Targets
+            || !current.Resources.SequenceEqual(requested.Resources))
             return current;
         var hasChanged =
             current.Agent != requested.Agent || current.Timeout != requested.Timeout

@@ -17,10 +17,12 @@ internal sealed class CancellationRequestHandler(
     public void Step(in Input input, Effects effects)
     {
         if (input.Event is CancelProcedure request) OnRequest(request, effects);
-        if (input.Event is not ChangeTimer timer || _pendingCancellations.Find(each => each.TimerId == timer.Id) is not { } cancellation)
+        if (input.Event is not ChangeTimer timer
+            || _pendingCancellations.Find(each => each.TimerId == timer.Id) is not { } cancellation)
             return;
         CompleteCancellation(
-            cancellation, CreateAnswer(ChangeOutcome.Unknown, $"timed out: '{cancellation.Goal.Command}' has not ended yet"), effects);
+            cancellation, CreateAnswer(
+                ChangeOutcome.Unknown, $"timed out: '{cancellation.Goal.Command}' has not ended yet"), effects);
     }
 
     public void Advance(Effects effects)
@@ -63,12 +65,14 @@ internal sealed class CancellationRequestHandler(
         if (procedure.State == ProcedureState.Done)
             return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has finished");
         if (!procedure.IsOpen)
-            return CreateAnswer(ChangeOutcome.Committed, $"'{command}' is cancelled{GetFollowUpAdvice(cancellation.Goal)}");
+            return CreateAnswer(
+                ChangeOutcome.Committed, $"'{command}' is cancelled{GetFollowUpAdvice(cancellation.Goal)}");
         // CanCancel depends on the running file, so wait until that file is read and no revision is being applied.
         if (follower.RunningFile is null || !follower.IsIdleOrAwaitingRemoval) return null;
         if (!driver.CanCancel)
             return CreateAnswer(ChangeOutcome.Refused, $"'{command}' has changed the configuration, and has to finish");
-        if (cancellation.Request.IsDryRun) return CreateAnswer(ChangeOutcome.Acceptable, $"'{command}' would be cancelled");
+        if (cancellation.Request.IsDryRun)
+            return CreateAnswer(ChangeOutcome.Acceptable, $"'{command}' would be cancelled");
         // Store the mark unless it is there already, or cannot be written yet. Then wait for the driver to act on it.
         if (!procedure.IsCancelled && !driver.IsStoring && context.IsStateCurrent)
             driver.Store(procedure with { IsCancelled = true }, effects);

@@ -74,7 +74,8 @@ internal sealed class KeyRotationRound(
         if (IsCheck && !canValidateFirstRevision) return RoundResult.Acceptable;
         if (isFirstStep) return IntroduceNewKey(running, inspections, effects);
         return hasBothKeys
-            ? EditAndSubmit(id => new EditKeys(id, running.Content, currentKey, PreviousKey: ""), resultOnObstacle, effects)
+            ? EditAndSubmit(
+                id => new EditKeys(id, running.Content, currentKey, PreviousKey: ""), resultOnObstacle, effects)
             : DeleteOldKey(effects);
     }
 
@@ -109,7 +110,8 @@ internal sealed class KeyRotationRound(
                 _keyGenerationCallId = Context.NextId();
                 // The new key is encrypted separately for each node, to the public key that the node has reported.
                 effects.Ask(new MakeKey(
-                    _keyGenerationCallId, Goal.OldKey, Context.Revision, [.. inspections.Select(each => each.PublicKey)]));
+                    _keyGenerationCallId, Goal.OldKey, Context.Revision,
+                    [.. inspections.Select(each => each.PublicKey)]));
             }
             if (_generatedKey is null) return null;
             if (_generatedKey.Error != "") return EndWithReason(RoundResult.Refused, _generatedKey.Error);

@@ -77,11 +77,14 @@ internal sealed class ProcedureDriver(ProcedureDependencies dependencies)
             : null;
 
     /// <summary>The finding that a procedure driven by this node is overdue; else null.</summary>
-    public Finding? StallWarning => LatestProcedure is { State: ProcedureState.Stalled } procedure && IsDriverOf(procedure)
-        ? StalledFinding.Of(
-            procedure.Goal.Command,
-            procedure.Remarks is [var first, ..] ? $"it was held up because {first.Why}" : "run it again to see why")
-        : null;
+    public Finding? StallWarning =>
+        LatestProcedure is { State: ProcedureState.Stalled } procedure && IsDriverOf(procedure)
+            ? StalledFinding.Of(
+                procedure.Goal.Command,
+                procedure.Remarks is [var first, ..]
+                    ? $"it was held up because {first.Why}"
+                    : "run it again to see why")
+            : null;
 
     /// <summary>The finding that a procedure is under way; null if none is open.</summary>
     public Finding? ProgressNotice

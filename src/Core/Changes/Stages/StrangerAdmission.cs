@@ -21,7 +21,8 @@ internal sealed class StrangerAdmission(ChangeContext context, NodeStageTracker 
     /// </summary>
     public NodeSet TrustedNodes { get; private set; }
 
-    private bool ShouldAcceptStrangers => context is { IsQuorate: false, IsRemote: false, Level: >= FeatureLevel.Strangers };
+    private bool ShouldAcceptStrangers =>
+        context is { IsQuorate: false, IsRemote: false, Level: >= FeatureLevel.Strangers };
 
     public void Step(in Input input, Effects effects)
     {

@@ -162,7 +162,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
-        Invariant.That(_subscribers.IsEmpty || _hasCaughtUpSinceStart && _coordinatedView?.Remotes.Contains(_subscribers) == true);
+        Invariant.That(
+            _subscribers.IsEmpty || _hasCaughtUpSinceStart && _coordinatedView?.Remotes.Contains(_subscribers) == true);
         _hasCaughtUpSinceStart |= changed.IsCurrent;
         if (changed.IsWhole) _entries.Clear();
         var changedEntries = new List<RelayedEntry>();

@@ -22,7 +22,8 @@ internal sealed class RevisionFetcher
         {
             // This part belongs to another revision than the one being fetched. Switch only at a first part. If the
             // current transfer has made progress within one token, switch only to a newer revision.
-            var isCurrentTransferPreferred = _parts.Count > 0 && part.Number <= _target.Number && sinceLastRequest < timing.Token;
+            var isCurrentTransferPreferred =
+                _parts.Count > 0 && part.Number <= _target.Number && sinceLastRequest < timing.Token;
             if (part.Index > 0 || isCurrentTransferPreferred) return null;
             _parts.Clear();
             _target = (part.Number, part.Digest);

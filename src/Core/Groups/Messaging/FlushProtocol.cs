@@ -48,7 +48,8 @@ internal sealed class FlushProtocol(
     {
         // Only the first plan is used, so a later one needs no check.
         EndsPlanned planned =>
-            _plan is not null || IsConsistent(planned.Ends.LastOrDefault(plannedEnd => plannedEnd.Members.Contains(self))),
+            _plan is not null
+                || IsConsistent(planned.Ends.LastOrDefault(plannedEnd => plannedEnd.Members.Contains(self))),
         ItemsWanted wanted => wanted.Last == previousStream.Id && previousStream.HasItemAt(wanted.From),
         ItemsAgain resent => IsExpectedResend(from, resent),
         // A member can confirm only after the plan, which needs its report.
@@ -160,7 +161,9 @@ internal sealed class FlushProtocol(
         plannedEnd.Members.Contains(plannedEnd.Source)
         && view.Nodes.Contains(plannedEnd.Members)
         && plannedEnd.Last == previousStream.Id
-        && (plannedEnd.Source == self ? plannedEnd.Received == previousStream.Received : plannedEnd.Received >= previousStream.Received);
+        && (plannedEnd.Source == self
+            ? plannedEnd.Received == previousStream.Received
+            : plannedEnd.Received >= previousStream.Received);
 
     /// <summary>Sends this node's report and, on the coordinator, asks for missing ones. Schedules a resend.</summary>
     private void SendReports(int attempt, Effects effects)

@@ -96,7 +96,9 @@ internal sealed class GroupClients
     }
 
     /// <summary>Prepares for the delivery of the view's remaining items.</summary>
-    /// <param name="nodesFromSameView">The nodes that move from the old view to the new one together with this node.</param>
+    /// <param name="nodesFromSameView">
+    /// The nodes that move from the old view to the new one together with this node.
+    /// </param>
     public void EndView(NodeSet nodesFromSameView)
     {
         var oldNodes = _currentView?.Nodes ?? NodeSet.Empty;
@@ -235,7 +237,8 @@ internal sealed class GroupClients
                 _memberChanges.OnJoined(item, _currentView, effects);
                 break;
             case GroupItemKind.Changed:
-                var updatedMember = _table.UpdateMember(item.Group, item.From, member => member with { Text = item.Content });
+                var updatedMember =
+                    _table.UpdateMember(item.Group, item.From, member => member with { Text = item.Content });
                 if (updatedMember is null) break;
                 foreach (var subscription in _subscriptions.GetByGroup(item.Group))
                     subscription.ReportJoined(_packedViewId, item.From, updatedMember, wasThere: true, effects);

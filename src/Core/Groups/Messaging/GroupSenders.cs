@@ -178,7 +178,8 @@ internal sealed class GroupSenders(
         Invariant.That(subscription is not { IsSendingLongMessage: true, LongMessageRefusal: not null });
         if (subscription?.LongMessageRefusal is { } refusal) return refusal;
         // The previous part failed after it was accepted, so no client will receive this message.
-        if (subscription?.UnfinishedMessage?.Last.Outcome is { } previousPartOutcome and not GroupOutcome.Done) return previousPartOutcome;
+        if (subscription?.UnfinishedMessage?.Last.Outcome is { } previousPartOutcome and not GroupOutcome.Done)
+            return previousPartOutcome;
         // Every part of a long message needs an open subscription. A request with a nonzero Member claims to have one,
         // and may carry the last part, so it is refused too if the subscription is gone.
         var lacksSubscription = subscription is null && (request.IsPart || request.Member > 0);

@@ -48,7 +48,8 @@ internal sealed class Sequencer(View view)
     private ulong _announcedStablePosition;
 
     /// <summary>Whether the stable position should be announced, because safe items are waiting for it.</summary>
-    public bool ShouldAnnounceStable => _announcedStablePosition < _lastSafePosition && _stablePosition > _announcedStablePosition;
+    public bool ShouldAnnounceStable =>
+        _announcedStablePosition < _lastSafePosition && _stablePosition > _announcedStablePosition;
 
     /// <summary>Whether a turn can be granted: a member is waiting, and not too much is in flight.</summary>
     public bool CanGrantTurn => _waitingMembers.Count > 0 && _unstableBatchEnds.Count < MaxUnstableBatches
@@ -99,6 +100,7 @@ internal sealed class Sequencer(View view)
         _stablePosition = ulong.MaxValue;
         foreach (var node in view.Nodes) _stablePosition = Math.Min(_stablePosition, _confirmedByNode[node.Index]);
         Invariant.That(_stablePosition >= _announcedStablePosition); // The announced stable position never goes back.
-        while (_unstableBatchEnds.TryPeek(out var position) && position <= _stablePosition) _unstableBatchEnds.Dequeue();
+        while (_unstableBatchEnds.TryPeek(out var position) && position <= _stablePosition)
+            _unstableBatchEnds.Dequeue();
     }
 }

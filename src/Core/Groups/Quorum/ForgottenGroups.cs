@@ -34,7 +34,8 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configuredMembers)
     private ViewId _view;
 
     /// <summary>What this node must admit in its voting reports about history that it may lack.</summary>
-    public MissingHistory MissingHistory => new(MayHaveForgottenAnyGroup: !_awaitedNodes.IsEmpty, _hadEmptyDisk, _diskNumber);
+    public MissingHistory MissingHistory =>
+        new(MayHaveForgottenAnyGroup: !_awaitedNodes.IsEmpty, _hadEmptyDisk, _diskNumber);
 
     public void Restore(Started started)
     {

@@ -242,7 +242,8 @@ public sealed class GroupQuorum : IComponent
                 var voting = GetOrCreateVoting(changed.Group);
                 var voters = GetVoters(changed.Rules);
                 var guardedNodes = GetGuardedNodes(changed.Nodes);
-                var formed = voting?.Begin(changed.Nodes, voters, _forgottenGroups.MissingHistory, effects, guardedNodes);
+                var formed =
+                    voting?.Begin(changed.Nodes, voters, _forgottenGroups.MissingHistory, effects, guardedNodes);
                 ActivatePrimaryIfFormed(changed.Group, formed, effects);
                 break;
         }
@@ -332,7 +333,8 @@ public sealed class GroupQuorum : IComponent
     /// </summary>
     private DynamicVoting? GetOrCreateVoting(string group)
     {
-        if (_votingByGroup.TryGetValue(group, out var voting) || _votingByGroup.Count >= MaxRememberedGroups) return voting;
+        if (_votingByGroup.TryGetValue(group, out var voting) || _votingByGroup.Count >= MaxRememberedGroups)
+            return voting;
         voting = CreateEmptyVoting(group);
         _votingByGroup.Add(group, voting);
         return voting;

@@ -20,7 +20,8 @@ internal sealed class SessionProcedure<THead, TMember>(
     internal override bool Owns(string key) => key.StartsWith(prefix, StringComparison.Ordinal);
 
     internal override bool IsValidCall(StateAction call) =>
-        call.Kind == StateActionKind.Call && IsNameKey(call.Key) && call.Data.DecodesAs<SessionCall>(IsValidSessionCall);
+        call.Kind == StateActionKind.Call && IsNameKey(call.Key)
+            && call.Data.DecodesAs<SessionCall>(IsValidSessionCall);
 
     /// <summary>Whether the key is the prefix and a valid name, and so is the key of an object.</summary>
     internal bool IsNameKey(string key) => Owns(key) && key.Length <= prefix.Length + SessionLimits.Name

@@ -21,7 +21,8 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
     /// The bounds of the interval between checkpoints, which is otherwise a tenth of the remaining time. A starting
     /// node counts from the last checkpoint, so without checkpoints restarts could keep an entry alive forever.
     /// </summary>
-    private const long MinCheckpointIntervalTicks = TimeSpan.TicksPerMinute, MaxCheckpointIntervalTicks = TimeSpan.TicksPerHour;
+    private const long MinCheckpointIntervalTicks = TimeSpan.TicksPerMinute,
+        MaxCheckpointIntervalTicks = TimeSpan.TicksPerHour;
 
     private readonly SortedDictionary<string, Countdown> _byKey = new(StringComparer.Ordinal);
     private readonly SortedDictionary<(long Due, long Order), Countdown> _byDueTime = [];
@@ -116,7 +117,8 @@ internal sealed class ExpiringEntries(StateMachine machine, PendingRequests requ
         // A checkpoint leaves the entry's revision unchanged, and must not extend the countdown that is running.
         if (previous?.Revision == entry.Changed && previous.ExpiresAt < expiresAt) expiresAt = previous.ExpiresAt;
         var nextCheckpointTicks =
-            now.Ticks + Math.Clamp((expiresAt - now).Ticks / 10, MinCheckpointIntervalTicks, MaxCheckpointIntervalTicks);
+            now.Ticks
+                + Math.Clamp((expiresAt - now).Ticks / 10, MinCheckpointIntervalTicks, MaxCheckpointIntervalTicks);
         var due = owningProcedure is null ? Math.Min(expiresAt.Ticks, nextCheckpointTicks) : expiresAt.Ticks;
         _lastSequenceNumber++;
         var countdown = new Countdown(

@@ -184,7 +184,9 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     {
         // A request within a session names the client's call that opened it. A request that names none opens a session.
         var session =
-            request.Session is { } openingCallNumber ? FindOpenCall(request.Call with { Number = openingCallNumber }) : null;
+            request.Session is { } openingCallNumber
+                ? FindOpenCall(request.Call with { Number = openingCallNumber })
+                : null;
         // For a request within a session, the key is a prefix that tells the kind, such as barriers or queues.
         var isSessionOfSameKind =
             session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
@@ -269,14 +271,18 @@ internal sealed class LocalSessions(NodeId self, PendingRequests requests)
     /// <summary>Submits a step of the call's session to the log. No client waits for its result.</summary>
     /// <param name="about">What the step refers to: the number of a request, or the revision of a timer.</param>
     private void SubmitStep(OpenCall call, SessionStep step, ulong about, Effects effects) =>
-        requests.Submit(CreateCommand(call.Key, new SessionCall(step, call.SessionCommandNumber, about)), call: null, effects);
+        requests.Submit(
+            CreateCommand(call.Key, new SessionCall(step, call.SessionCommandNumber, about)), call: null, effects);
 
     private OpenCall? FindOpenCall(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);
 
     /// <summary>A session, or an unanswered request that was made in a session.</summary>
-    /// <param name="CommandNumber">The number that this node gave the call's command when it submitted it to the log.</param>
+    /// <param name="CommandNumber">
+    /// The number that this node gave the call's command when it submitted it to the log.
+    /// </param>
     /// <param name="SessionCommandNumber">The same kind of number, for the command that opened the session.</param>
-    private sealed record OpenCall(ClientCall Call, string Key, ulong CommandNumber, ulong SessionCommandNumber, bool CanUndo)
+    private sealed record OpenCall(
+        ClientCall Call, string Key, ulong CommandNumber, ulong SessionCommandNumber, bool CanUndo)
     {
         public bool IsSession => CommandNumber == SessionCommandNumber;
 

@@ -117,7 +117,8 @@ internal sealed class LocalState(ComponentContext context)
         // The answers must wait until the write is durable, and the host delays only the effects that follow a write.
         // But the write needs the results of the changes. So collect the answers first, and emit them after the write.
         var deferredAnswers = new Effects();
-        // Limit the batch, so that the record, which keeps only the last MaxResults results, has all those of the batch.
+        // Limit the batch, so that the record, which keeps only the last MaxResults results, has all those of the
+        // batch.
         var changes = _waitingChanges.GetRange(0, Math.Min(_waitingChanges.Count, MaxResults / 2));
         _waitingChanges.RemoveRange(0, changes.Count);
         foreach (var change in changes)
@@ -159,7 +160,8 @@ internal sealed class LocalState(ComponentContext context)
         // The state machine applies only log entries, so wrap the command in one, although there is no log.
         var position = Machine.LastApplied.Position + 1;
         var entry =
-            new LogEntry(new LogPoint(Term: 0, position), new ProgramCall(context.Self, _incarnation, position), command);
+            new LogEntry(
+                new LogPoint(Term: 0, position), new ProgramCall(context.Self, _incarnation, position), command);
         var result = Machine.Apply(entry, new StateEditor(Machine, context));
         Readers.OnApplied(effects);
         return result;

@@ -182,7 +182,8 @@ internal sealed class StateHolds(
         }
 
         if (actions.Count > 0) leader.Propose(new StateCommand(Conditions: [], actions), effects);
-        if (secondCommandActions.Count > 0) leader.Propose(new StateCommand(Conditions: [], secondCommandActions), effects);
+        if (secondCommandActions.Count > 0)
+            leader.Propose(new StateCommand(Conditions: [], secondCommandActions), effects);
     }
 
     private static bool FreesPermit(StateChange change) =>

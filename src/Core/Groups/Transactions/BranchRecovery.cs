@@ -26,7 +26,8 @@ internal static class BranchRecovery
             return [];
         var commitKeyPrefix = TransactionEntries.GetCommitKey(request.Participant, branch: "");
         var orders = new List<BranchOrder>();
-        var undecidedTransactions = new SortedSet<string?>(SubordinateTransactions.GetInDoubtNames(entries), StringComparer.Ordinal);
+        var undecidedTransactions =
+            new SortedSet<string?>(SubordinateTransactions.GetInDoubtNames(entries), StringComparer.Ordinal);
 
         // Commit every branch that has a commit entry, unless its transaction is part of an outer transaction whose
         // coordinator has not decided yet.

@@ -60,7 +60,8 @@ internal static class SubordinateTransactions
         var requestedOutcome = request.IsCommit ? TransactionOutcome.Committed : TransactionOutcome.RolledBack;
 
         // After a conflict or an unknown result, the entries that were read still show how to go on.
-        var canContinue = previousCommand.Result.Outcome is StateOutcome.Done or StateOutcome.Conflict or StateOutcome.Unknown;
+        var canContinue =
+            previousCommand.Result.Outcome is StateOutcome.Done or StateOutcome.Conflict or StateOutcome.Unknown;
 
         // The outcome is null if the entry must be changed first.
         TransactionOutcome? outcome = subordinate?.State switch
@@ -93,7 +94,8 @@ internal static class SubordinateTransactions
             ? new StateAction(StateActionKind.Set, key, updated.Value)
             : new StateAction(StateActionKind.Remove, key);
         var rollsBack = isPrepared && !request.IsCommit;
-        StateAction[] actions = [entryAction, .. rollsBack ? RevokeCommitDecision(subordinate.Name, previousCommand.Seen) : []];
+        StateAction[] actions =
+            [entryAction, .. rollsBack ? RevokeCommitDecision(subordinate.Name, previousCommand.Seen) : []];
         var entryIsUnchanged = new StateCondition(key, entry.Changed);
         effects.Raise(CreateReadCommand(request) with { Command = new([entryIsUnchanged], actions) });
     }

@@ -31,7 +31,8 @@ internal static class TransactionCommands
     /// The branch of an outer transaction, whose coordinator makes the final decision; null if there is none.
     /// </param>
     public static ComponentCommand CreateCommitDecision(
-        ulong number, string name, ulong openEntryRevision, IReadOnlyList<BranchReport> branches, BeginTransaction beginRequest,
+        ulong number, string name, ulong openEntryRevision, IReadOnlyList<BranchReport> branches,
+        BeginTransaction beginRequest,
         SuperiorBranch? superior)
     {
         var openKey = TransactionEntries.GetOpenKey(name);

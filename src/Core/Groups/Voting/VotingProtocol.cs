@@ -76,7 +76,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
         // subscriber (a client without weight). So firstVoter is null if the client is a subscriber, or if the group
         // has no voters yet.
         var firstVoter = joiningClient.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
-        if (joiningClient.Admission is not null && firstVoter is not null && joiningClient.Admission != firstVoter.Admission)
+        if (joiningClient.Admission is not null && firstVoter is not null
+            && joiningClient.Admission != firstVoter.Admission)
         {
             Refuse(RefusalReason.OtherRules, "the group has another rule for admission");
             return;
@@ -84,7 +85,8 @@ internal sealed class VotingProtocol(StateEditor state, string key)
 
         var admission = (firstVoter ?? joiningClient).Admission;
         var needsAdmission = firstVoter?.Admission is not null;
-        var member = AddSession(joiningClient with { Quorum = null, Admission = admission, IsApplicant = needsAdmission });
+        var member =
+            AddSession(joiningClient with { Quorum = null, Admission = admission, IsApplicant = needsAdmission });
         Invariant.That(!ProposalVoters.Contains(member));
 
         // A new voter is announced to all members. A new subscriber only gets the list of voters itself.

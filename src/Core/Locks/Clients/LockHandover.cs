@@ -54,7 +54,8 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> inheri
         // The number of items that have been sent. Items are numbered with the locks first, and the values after them.
         private int _sentItemCount;
 
-        public IEnumerable<BroughtValue> UnfetchedValues => inheritedValues.Skip(Math.Max(0, _sentItemCount - locks.Length));
+        public IEnumerable<BroughtValue> UnfetchedValues =>
+            inheritedValues.Skip(Math.Max(0, _sentItemCount - locks.Length));
 
         public LocksBrought CreatePart(ViewId view, int startIndex, ulong lastUncleanLockNumber)
         {

@@ -30,7 +30,8 @@ internal sealed class LockPurges(
         var parentPrefix = parent?.ChildKeyPrefix;
         var key = hasName ? LockKey.Combine(parentPrefix, request.Name) : parentPrefix ?? "";
         var members = view?.Nodes ?? NodeSet.Empty;
-        var targetMembers = members.Where(node => request.Node == "" || context.Configuration.FindNode(request.Node) == node);
+        var targetMembers =
+            members.Where(node => request.Node == "" || context.Configuration.FindNode(request.Node) == node);
         if (isParentMissing)
             effects.Answer(request.Call, LockTold.ForOutcome(LockOutcome.ParentNotGranted));
         else if (hasName && LockRequestValidator.Validate(request.Name, key) is { } error)
@@ -45,7 +46,8 @@ internal sealed class LockPurges(
             Invariant.That(_openPurges.Count < MaxOpenPurges && (targetMembers - view.Nodes).IsEmpty);
             _lastPurgeNumber++;
             _openPurges.Add(new Purge(_lastPurgeNumber, request.Call) { PendingMembers = targetMembers });
-            effects.Send(targetMembers, new PurgeWanted(view.Id, _lastPurgeNumber, key, IsOnlyBelow: !hasName, request.Text));
+            effects.Send(
+                targetMembers, new PurgeWanted(view.Id, _lastPurgeNumber, key, IsOnlyBelow: !hasName, request.Text));
         }
     }
 

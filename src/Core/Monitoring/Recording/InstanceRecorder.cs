@@ -55,7 +55,8 @@ internal sealed class InstanceRecorder(ChangeHistory history, IAgentRunner agent
         // A probe is a monitor without an interval. It only finds out the state, so finding the resource running is no
         // failure, whatever was expected.
         var isProbe = call is { Action: AgentAction.Monitor, Interval.Ticks: 0 };
-        var isExpectedResult = AgentVerdict.Exited(reply, expectedExitCode) || (isProbe && AgentVerdict.IsRunning(reply));
+        var isExpectedResult =
+            AgentVerdict.Exited(reply, expectedExitCode) || (isProbe && AgentVerdict.IsRunning(reply));
         var result = DescribeResult(call.Action, reply, isExpectedResult, isProbe);
         history.Add(new(
             ChangeKind.OperationEnded, history.SelfName, id, isExpectedResult ? "ok" : "failed",

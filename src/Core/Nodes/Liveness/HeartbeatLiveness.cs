@@ -86,7 +86,8 @@ public sealed class HeartbeatLiveness(
 
     /// <summary>Describes the peers for the log and the status. It is created on first use.</summary>
     private PeerReporter Reporter =>
-        field ??= new(self, _others, _failureDetector, _roundTrips, _slowDiskDetector, _sizeProber, _lastHeartbeats, nameOf, networks ?? []);
+        field ??= new(self, _others, _failureDetector, _roundTrips, _slowDiskDetector, _sizeProber, _lastHeartbeats,
+            nameOf, networks ?? []);
 
     public void Step(in Input input, Effects effects)
     {
@@ -271,7 +272,8 @@ public sealed class HeartbeatLiveness(
         _historyFilter.UpdateRivals(now, _others, _failureDetector.Timing.Token, effects);
         if (!hasSameHistory) return;
         if (!_incarnationFilter.TryAdmit(from, heartbeat, peer.Incarnation, Hears.Contains(from), effects)) return;
-        if (!_compatibility.CheckCompatible(now, from, heartbeat, _lastHeartbeats[from.Index], _announcement.Level, effects))
+        if (!_compatibility.CheckCompatible(
+            now, from, heartbeat, _lastHeartbeats[from.Index], _announcement.Level, effects))
         {
             AnswerStartingPeer(from, heartbeat, effects);
             return;
@@ -338,7 +340,8 @@ public sealed class HeartbeatLiveness(
     {
         Invariant.That(!Hears.Contains(from));
         var mayCountAsHeard =
-            !isIgnored && _failureDetector[from].HasStabilized(now, _failureDetector.Timing.Token, isNeededForMajority: !_announcement.IsMajority);
+            !isIgnored && _failureDetector[from]
+                .HasStabilized(now, _failureDetector.Timing.Token, isNeededForMajority: !_announcement.IsMajority);
         if (!mayCountAsHeard)
         {
             if (_failureDetector.Returning.Contains(from)) return;
@@ -393,7 +396,8 @@ public sealed class HeartbeatLiveness(
         if (_announcement.Level >= FeatureLevel.NetworkBeats)
             Reporter.Networks?.SendBeats(Hears, _incarnation, _heartbeatCount, effects);
         if (_compatibility.SupportedLevels.Contains(FeatureLevel.KeepAlives))
-            KeepAliveSender.RequestKeepAlives(_failureDetector.FindKeepAliveTargets(now), _lastHeartbeats, _incarnation, effects);
+            KeepAliveSender.RequestKeepAlives(
+                _failureDetector.FindKeepAliveTargets(now), _lastHeartbeats, _incarnation, effects);
         _failureDetector.ScheduleSilenceCheck(now, effects);
         Reporter.ReportChanges(now, effects);
     }
@@ -494,8 +498,10 @@ public sealed class HeartbeatLiveness(
         {
             var levels = _compatibility.SupportedLevels;
             _lastHeartbeats[self.Index] = new Heartbeat(
-                _incarnation, _compatibility.ConfigurationHash, Hears, _announcement.Value, levels.Oldest, levels.Newest,
-                _announcement.Level, round, Doubts, _announcement.Refuses, hasSlowProcessor, Echo: null, narrow, _sizeProber.HasStalled,
+                _incarnation, _compatibility.ConfigurationHash, Hears, _announcement.Value, levels.Oldest,
+                levels.Newest,
+                _announcement.Level, round, Doubts, _announcement.Refuses, hasSlowProcessor, Echo: null, narrow,
+                _sizeProber.HasStalled,
                 _historyFilter.Generation, historyReport, Watchdog: historyReport is null ? 0 : Watchdog);
         }
 
@@ -513,7 +519,8 @@ public sealed class HeartbeatLiveness(
         Invariant.That(_lastHeartbeats[self.Index].Hears == Hears);
         Reporter.HasUpdates = true;
         var connectivity =
-            new Connectivity(self, [.. _lastHeartbeats]) { Returning = _failureDetector.Returning, Flapping = _failureDetector.Flapping };
+            new Connectivity(self, [.. _lastHeartbeats]) { Returning = _failureDetector.Returning,
+                Flapping = _failureDetector.Flapping };
         _impairment.Update(connectivity, _failureDetector.HasCarrier, effects);
         effects.Raise(new ConnectivityChanged(connectivity));
     }

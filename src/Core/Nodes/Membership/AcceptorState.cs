@@ -90,8 +90,8 @@ internal sealed class AcceptorState(NodeSet knownNodes)
     public ulong NextEpoch => Math.Max(Epoch, HighestSeenEpoch) + 1;
 
     /// <summary>
-    /// Loads the state from the store. <paramref name="isClusterDeclaredFounded"/> is true if the cluster file states that the cluster
-    /// already exists.
+    /// Loads the state from the store. <paramref name="isClusterDeclaredFounded"/> is true if the cluster file states
+    /// that the cluster already exists.
     /// </summary>
     public void Restore(Started started, bool isClusterDeclaredFounded)
     {

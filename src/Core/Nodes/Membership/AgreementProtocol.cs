@@ -84,7 +84,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState acc
             ? 0
             : state.Votes.GetHashToPropose(members - state.Self, state.Connectivity);
         Proposal =
-            new Proposal(new Propose(acceptor.NextEpoch, members, state.GetProposalIncarnations(members), level, votesHash));
+            new Proposal(
+                new Propose(acceptor.NextEpoch, members, state.GetProposalIncarnations(members), level, votesHash));
         _promisedMembers = members;
         GivePromise(Proposal.Propose, state.Self, effects);
         state.PublishBeacon(acceptor.Level, effects);
@@ -375,7 +376,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState acc
         var isPendingView = view.Id == acceptor.PromisedView && view.Id != state.View?.Id;
         if (!isPendingView || view.IncarnationOf(state.Self) != state.Incarnation) return false;
         var proposedRemotes = _promisedNodesWithRemotes - _promisedMembers;
-        return view.Nodes != _promisedMembers || view.Level != acceptor.Level || !proposedRemotes.Contains(view.Remotes);
+        return view.Nodes != _promisedMembers || view.Level != acceptor.Level
+            || !proposedRemotes.Contains(view.Remotes);
     }
 
     /// <summary>
@@ -421,10 +423,12 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState acc
 
         // The oldest member of a view coordinates, so the view lists poor coordinators as its youngest members: those
         // with a slow disk, a bad link or a broken link, and those that have asked to hand over coordination.
-        var poorCoordinators = contacts.UnfitToLead | (contacts.MembersWithPendingBreaks - state.Self) | state.DemotedNodes;
+        var poorCoordinators =
+            contacts.UnfitToLead | (contacts.MembersWithPendingBreaks - state.Self) | state.DemotedNodes;
         poorCoordinators |= state.Complaints.DemotedNodes;
         var quorateView = state.Electorates.HasWonQuorum ? state.View : null;
-        var view = proposal.BuildView(state.Self, poorCoordinators, state.Electorates.PromisedConfiguration, quorateView);
+        var view =
+            proposal.BuildView(state.Self, poorCoordinators, state.Electorates.PromisedConfiguration, quorateView);
 
         // An answer may show that a member once had a higher incarnation (LastLifeOf) than its present one. Liveness
         // must reject such a member, but does not know the higher number yet. So pass that number to liveness, and
@@ -511,7 +515,8 @@ internal sealed class AgreementProtocol(MembershipState state, AcceptorState acc
         return new Accept(
             acceptor.Epoch, state.Incarnation, joinedEpoch, state.Beacon, acceptor.LastSeen, acceptor.HasNewStore,
             acceptor.Level,
-            acceptor.PreviousPromisedView.Packed, state.Pair.RequiredNodes, state.Electorates.Report, acceptor.RecentPromises,
+            acceptor.PreviousPromisedView.Packed, state.Pair.RequiredNodes, state.Electorates.Report,
+            acceptor.RecentPromises,
             acceptor.MustNotFoundCluster && acceptor.Level >= FeatureLevel.Identity, state.Pair.LastPairView,
             state.Pair.PairEndedAfterView);
     }

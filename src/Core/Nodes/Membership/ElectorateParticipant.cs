@@ -96,7 +96,8 @@ internal sealed class ElectorateParticipant(NodeId self, ClusterConfiguration pr
     /// </summary>
     public bool IsOutdatedBy(ClusterConfiguration latest)
     {
-        if (ReferenceEquals(latest, promisedConfiguration) || VoteChange.IsBetween(latest, promisedConfiguration)) return false;
+        if (ReferenceEquals(latest, promisedConfiguration) || VoteChange.IsBetween(latest, promisedConfiguration))
+            return false;
         if (!Electorate.IsNeededBy(latest) && !Electorate.IsNeededBy(promisedConfiguration)) return false;
         var latestElectorate = Electorate.FromConfiguration(latest, _promisedMembers);
         var promisedElectorate = Electorate.FromConfiguration(promisedConfiguration, _promisedMembers);

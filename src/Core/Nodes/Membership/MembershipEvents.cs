@@ -35,7 +35,8 @@ public sealed partial record Propose(
         return nodes;
     }
 
-    internal override bool IsPlausible => Epoch < ViewId.EpochLimit && Members.Select(LifeOf).All(incarnation => incarnation > 0)
+    internal override bool IsPlausible =>
+        Epoch < ViewId.EpochLimit && Members.Select(LifeOf).All(incarnation => incarnation > 0)
         && Lives.All(Incarnations.IsPlausible);
 }
 

@@ -141,10 +141,12 @@ internal sealed class PairTransition
         var followsDirectly = previousView != 0;
 
         // This node stays in sync if a view of both nodes directly follows the last view in which it was in sync.
-        if (followsDirectly && previousView == _lastSyncedView && view.Nodes == _promisedPair) _lastSyncedView = view.Id.Packed;
+        if (followsDirectly && previousView == _lastSyncedView && view.Nodes == _promisedPair)
+            _lastSyncedView = view.Id.Packed;
 
         // Record the proof that the pair has ended: these votes are not a pair's, and both former nodes are present.
-        var hasBothUnderNewVotes = _promisedPair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
+        var hasBothUnderNewVotes =
+            _promisedPair.IsEmpty && !view.Required.IsEmpty && view.Nodes.Contains(view.Required);
         if (hasBothUnderNewVotes && followsDirectly) PairEndedAfterView = previousView;
 
         var mayUseShortcut = LastPairView != 0;
@@ -184,7 +186,8 @@ internal sealed class PairTransition
 
     private void PersistIfChanged(Effects effects)
     {
-        if ((_promisedPair, RequiredNodes, LastPairView) == (_stored.Pair, _stored.Required, _stored.LastPairView)) return;
+        if ((_promisedPair, RequiredNodes, LastPairView) == (_stored.Pair, _stored.Required, _stored.LastPairView))
+            return;
         _stored = new(_promisedPair, RequiredNodes, LastPairView);
         effects.Write(_stored);
     }

@@ -152,7 +152,8 @@ internal sealed class ViewQuorum
         var targetWithEnrolledWitness = Target is null
             ? null
             : Target with { Identity = established.Identity, Address = established.Address };
-        var isTargetReached = established == targetWithEnrolledWitness || established == targetWithEnrolledWitness?.ShrinkTo(Members)
+        var isTargetReached =
+            established == targetWithEnrolledWitness || established == targetWithEnrolledWitness?.ShrinkTo(Members)
             || established.HandedOverIn == _view.Id.Packed;
         var target = isTargetReached ? established : Target;
         return ForView(

@@ -8,7 +8,9 @@ namespace Ocf.Nodes;
 /// would have quorum. The quorum component makes the real decision, so safety does not depend on this type.
 /// </summary>
 /// <param name="Zones">The nodes of each zone; empty if the cluster has no zones.</param>
-/// <param name="QuorumRules">The electorates of this node's view; null if it has none, or lacks quorum under them.</param>
+/// <param name="QuorumRules">
+/// The electorates of this node's view; null if it has none, or lacks quorum under them.
+/// </param>
 /// <param name="QuorateMembers">The members of that view, once it is known to have quorum; otherwise null.</param>
 internal readonly record struct VoteCounter(
     Votes Votes, IReadOnlyList<NodeSet> Zones, ViewQuorum? QuorumRules = null, NodeSet? QuorateMembers = null)

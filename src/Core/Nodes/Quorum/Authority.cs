@@ -50,7 +50,8 @@ internal sealed class Authority(ClusterConfiguration configuration)
     /// Whether the view's quorum rule guarantees that no disjoint view has quorum at the same time. Electorates and a
     /// majority both do. Only <c>two-node</c> does not.
     /// </summary>
-    public bool ExcludesRivals => _lastDecision is { View: var view } && (QuorumRules is not null || IsMajority(view.Nodes));
+    public bool ExcludesRivals =>
+        _lastDecision is { View: var view } && (QuorumRules is not null || IsMajority(view.Nodes));
 
     /// <summary>Whether the coordinator of that view may fence.</summary>
     public static bool MayFence(QuorumDecided decided) => decided.Quorate;
@@ -78,7 +79,8 @@ internal sealed class Authority(ClusterConfiguration configuration)
         switch (@event)
         {
             case QuorumDecided decided:
-                if (decided.View.Id != _lastDecision?.View.Id) QuorumRules = ViewQuorum.ForView(decided.View, configuration);
+                if (decided.View.Id != _lastDecision?.View.Id)
+                    QuorumRules = ViewQuorum.ForView(decided.View, configuration);
                 _lastDecision = decided;
                 _absentNodes.OnView(decided.View);
                 // Drop the nodes that have returned in this view.

@@ -81,7 +81,8 @@ internal static class ElectorateFindings
     /// <summary>Names the rule that denies quorum, in the first electorate under which the view loses.</summary>
     private static IEnumerable<Finding> ExplainMissingQuorum(View view, ViewQuorum quorum, ClusterConfiguration cluster)
     {
-        var denyingElectorate = quorum.InForce.FirstOrDefault(electorate => electorate.Decide(view.Nodes, cluster).IsLost);
+        var denyingElectorate =
+            quorum.InForce.FirstOrDefault(electorate => electorate.Decide(view.Nodes, cluster).IsLost);
         if (denyingElectorate is null) return [];
         var rule = denyingElectorate.Decide(view.Nodes, cluster).Rule;
 
@@ -91,7 +92,8 @@ internal static class ElectorateFindings
             denyingElectorate.HandedOverIn != 0
                 && (denyingElectorate.Witness == WitnessScope.All || denyingElectorate.CompareToHalf(view.Nodes) == 0);
         if (isDueToHandover)
-            return [VoteHandedOver.Of(FormatNames(denyingElectorate.TieBreaker.IsEmpty ? denyingElectorate.Voters : denyingElectorate.TieBreaker))];
+            return [VoteHandedOver.Of(FormatNames(
+                denyingElectorate.TieBreaker.IsEmpty ? denyingElectorate.Voters : denyingElectorate.TieBreaker))];
         return rule switch
         {
             DecidingRule.AutoTieBreaker => [TieLost.Of(FormatNames(denyingElectorate.TieBreaker))],
@@ -103,7 +105,8 @@ internal static class ElectorateFindings
                 [LastVotersAbsent.Of(FormatNames(denyingElectorate.Voters))],
 
             // The view has at least half of the votes under the configured rules, but those are not yet in force.
-            DecidingRule.Majority when denyingElectorate.IsMajorityOnly && quorum.Target?.CompareToHalf(view.Nodes) >= 0 =>
+            DecidingRule.Majority
+                when denyingElectorate.IsMajorityOnly && quorum.Target?.CompareToHalf(view.Nodes) >= 0 =>
                 [PlainMajorityNeeded.Of()],
             _ => [],
         };

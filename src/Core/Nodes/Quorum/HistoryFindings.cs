@@ -103,7 +103,8 @@ internal readonly record struct HistoryFindings(
 
     private Finding? ExplainMissingQuorum(View view)
     {
-        if (RivalStatus.BarsQuorum) return RivalBarsQuorum.Of(FormatNames(RivalStatus.Serving | RivalStatus.Contending));
+        if (RivalStatus.BarsQuorum)
+            return RivalBarsQuorum.Of(FormatNames(RivalStatus.Serving | RivalStatus.Contending));
         if (MustNotFoundCluster)
             return NodeWithoutData.Of(Cluster.Properties.IsFounded
                 ? "remove 'initial-cluster-state' from the cluster file, and start all nodes"

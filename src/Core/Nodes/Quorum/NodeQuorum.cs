@@ -177,7 +177,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IFindingSource
             if (IsQuorate || Ruling is { IsLost: false }) return [];
 
             // Blame the new disks only if the view would have quorum with their votes.
-            var winsWithNewDisks = QuorumRules is null ? _rule.IsQuorate(view.Nodes) : !QuorumRules.Decide(view.Nodes).IsLost;
+            var winsWithNewDisks =
+                QuorumRules is null ? _rule.IsQuorate(view.Nodes) : !QuorumRules.Decide(view.Nodes).IsLost;
             return winsWithNewDisks ? [NewDiskHasNoVote.Of()] : [];
         }
     }

@@ -38,7 +38,8 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
     public NodeSet FindMembersToDemote(Instant now, Connectivity connectivity, View? coordinatedView, Effects effects)
     {
         Invariant.That(coordinatedView is null || coordinatedView.Coordinator == connectivity.Self);
-        var betterCoordinators = coordinatedView is null ? NodeSet.Empty : FindBetterCoordinators(connectivity, coordinatedView);
+        var betterCoordinators =
+            coordinatedView is null ? NodeSet.Empty : FindBetterCoordinators(connectivity, coordinatedView);
         if (coordinatedView is null || betterCoordinators.IsEmpty)
         {
             _betterMemberSince = null;
@@ -57,7 +58,8 @@ internal sealed class RemoteHandoverPolicy(ClusterConfiguration configuration)
         _nextHandoverAt = now + new TimeSpan(TokensBetweenHandovers * configuration.Timing.Token.Ticks);
 
         // If this node were among the better members, it would lead again.
-        Invariant.That(coordinatedView.Nodes.Contains(betterCoordinators) && !betterCoordinators.Contains(connectivity.Self));
+        Invariant.That(
+            coordinatedView.Nodes.Contains(betterCoordinators) && !betterCoordinators.Contains(connectivity.Self));
         return coordinatedView.Nodes - betterCoordinators;
     }
 

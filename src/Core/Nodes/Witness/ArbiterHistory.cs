@@ -98,7 +98,8 @@ internal sealed class ArbiterHistory(Instant createdAt, ArbiterVotesRecord store
         // Release 0.2.0 sends no provenance, which would tell a recovery from a restore and name the recovered
         // generation. So any later generation counts as a recovery, if this history has no identity either.
         var hasClusterIdentity = Record.Owner != 0;
-        if (otherReport.Provenance is not { } provenance) return !hasClusterIdentity && generation < otherReport.Generation;
+        if (otherReport.Provenance is not { } provenance)
+            return !hasClusterIdentity && generation < otherReport.Generation;
 
         // Without an identity to compare, the other history must name this very generation as its parent. It must not
         // be original, because an original cluster has always had an identity, and so cannot descend from this history.

@@ -28,8 +28,9 @@ internal sealed class CloneDetector
     private readonly List<Process> _processes = [];
 
     /// <summary>Returns the nodes that have a known clone with an unexpired lease.</summary>
-    public NodeSet GetClonedNodes(Instant now) => _processes.Where(process => process.IsClone && now < process.ExpiresAt)
-        .Aggregate(NodeSet.Empty, (all, process) => all + process.Node);
+    public NodeSet GetClonedNodes(Instant now) =>
+        _processes.Where(process => process.IsClone && now < process.ExpiresAt)
+            .Aggregate(NodeSet.Empty, (all, process) => all + process.Node);
 
     /// <summary>Ends the leases of the node's processes.</summary>
     public void OnDisconnected(NodeId node)
@@ -80,10 +81,12 @@ internal sealed class CloneDetector
         var originals = _processes.FindAll(process => !process.IsClone && now - process.LastPollAt < SuccessionDelay);
         var timeout = TimeSpan.FromMilliseconds(terms.TimeoutMs);
         if (originals.Count == 0) return false;
-        var isOriginalAlive = originals.Exists(process => process.Node == sender.Node && now - process.LastPollAt < timeout);
+        var isOriginalAlive =
+            originals.Exists(process => process.Node == sender.Node && now - process.LastPollAt < timeout);
         if (isOriginalAlive) return true;
         var isAcceptedByOriginal =
-            originals.Exists(process => now < process.ExpiresAt && process.Report?.HasQuorumWith(sender.Report) == true);
+            originals.Exists(
+                process => now < process.ExpiresAt && process.Report?.HasQuorumWith(sender.Report) == true);
         return !isAcceptedByOriginal;
     }
 

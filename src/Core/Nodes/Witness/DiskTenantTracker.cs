@@ -67,7 +67,9 @@ internal sealed class DiskTenantTracker(NodeId self)
 
         var foreignSectors = FindForeignSectors([.. sectors.OfType<QuorumSector>()], poll.Report);
         IsAbandoned = foreignSectors.Length > 0 && IsForeignTenantInactive(now, foreignSectors, changedSectors, poll);
-        Tenant = foreignSectors.Length > 0 ? Tenant.Foreign : ClassifyOwnSector(now, ownSector, hasOwnSectorChanged, changedSectors, poll);
+        Tenant = foreignSectors.Length > 0
+            ? Tenant.Foreign
+            : ClassifyOwnSector(now, ownSector, hasOwnSectorChanged, changedSectors, poll);
     }
 
     /// <summary>Decides who uses this node's sector, on a disk that no other cluster has written.</summary>
@@ -121,14 +123,17 @@ internal sealed class DiskTenantTracker(NodeId self)
     /// Whether the foreign tenant has been inactive for long enough to be erased. Vote requests of nodes that a
     /// recovery has declared lost do not count as activity, because those nodes must get no vote.
     /// </summary>
-    private bool IsForeignTenantInactive(Instant now, QuorumSector[] foreignSectors, QuorumSector[] changedSectors, VotePoll poll)
+    private bool IsForeignTenantInactive(
+        Instant now, QuorumSector[] foreignSectors, QuorumSector[] changedSectors, VotePoll poll)
     {
         var ownReport = poll.Report;
 
         // Whether all foreign sectors belong to the generation from which this cluster was recovered.
         var isParentGeneration = ownReport.Provenance is { Parent: { } parent } provenance
-            && foreignSectors.All(sector => sector.Report.BelongsToHistory(parent, provenance.Cluster, provenance.IsOriginal));
-        var isUsed = changedSectors.Any(sector => foreignSectors.Contains(sector) && ShowsActivity(sector, isParentGeneration));
+            && foreignSectors.All(
+                sector => sector.Report.BelongsToHistory(parent, provenance.Cluster, provenance.IsOriginal));
+        var isUsed =
+            changedSectors.Any(sector => foreignSectors.Contains(sector) && ShowsActivity(sector, isParentGeneration));
         var isFirstSeen = Tenant != Tenant.Foreign;
         if (isUsed || isFirstSeen) _foreignActiveAt = now;
 

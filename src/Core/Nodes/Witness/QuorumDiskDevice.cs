@@ -135,7 +135,9 @@ internal sealed class QuorumDiskDevice(NodeId self, string path, Func<long> next
         _tenancy.OnRead(now, sectors, poll);
         _clusterIdAtLastRead = poll.Report.Cluster;
         var duration = now - _callStartedAt;
-        RoundTrip = _lastCallDuration is { } previousDuration && duration.Ticks > HangFactor * previousDuration.Ticks ? previousDuration : duration;
+        RoundTrip = _lastCallDuration is { } previousDuration && duration.Ticks > HangFactor * previousDuration.Ticks
+            ? previousDuration
+            : duration;
 
         // The tag is zero if the disk has another tenant, whose sectors must not count here.
         Sectors = Tag == 0 ? [] : sectors;

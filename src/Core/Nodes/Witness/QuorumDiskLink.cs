@@ -165,7 +165,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
 
             // This node's own sector may be from an earlier incarnation, so continue counting above its beat.
             if (index == self.Index) _beat = Math.Max(_beat, sector.Beat);
-            else if (now >= _beatsByNode[index].IgnoredUntil) _contest.OnReport(now, new NodeId((byte)index), report, terms);
+            else if (now >= _beatsByNode[index].IgnoredUntil)
+                _contest.OnReport(now, new NodeId((byte)index), report, terms);
         }
 
         _contest.OnReport(now, self, poll.Report, terms);
@@ -173,7 +174,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
 
     /// <summary>Returns the ledger that was accepted in the highest ballot for this set of devices.</summary>
     private GrantLedger FindLatestLedger(QuorumDiskDevice[] devices, ulong identity) =>
-        GetRegisters(devices).Where(register => register.Identity == identity).MaxBy(register => register.Accepted)?.Ledger
+        GetRegisters(devices).Where(register => register.Identity == identity)
+            .MaxBy(register => register.Accepted)?.Ledger
             ?? GrantLedger.Empty;
 
     /// <summary>
@@ -241,7 +243,8 @@ internal sealed class QuorumDiskLink(NodeId self, ulong incarnation, IReadOnlyLi
     /// remains, as the register's <c>Floor</c>. A grant to the claiming view itself does not count.
     /// </summary>
     private static bool WasNewerGrantOverwritten(QuorumDiskDevice[] devices, ViewId caughtUpView, ViewId claimView) =>
-        GetRegisters(devices).Any(register => register.Floor.Packed > caughtUpView.Packed && register.Floor != claimView);
+        GetRegisters(devices)
+            .Any(register => register.Floor.Packed > caughtUpView.Packed && register.Floor != claimView);
 
     /// <summary>
     /// Starts a ballot if none is in progress. Once a majority of the devices has stored it, begins phase two by

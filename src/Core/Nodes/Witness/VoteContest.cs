@@ -42,7 +42,8 @@ internal sealed class VoteContest
         // from a node that has died since.
         var hasReportedWithoutGap = isKnown && now < previous.ExpiresAt;
         var trustedAt = hasReportedWithoutGap ? previous.TrustedAt : expiresAt;
-        _reporters[node.Index] = new ReporterState(report, expiresAt, trustedAt, isSameClaim ? previous.ClaimedAt : now);
+        _reporters[node.Index] =
+            new ReporterState(report, expiresAt, trustedAt, isSameClaim ? previous.ClaimedAt : now);
         _connected += node;
     }
 
@@ -91,7 +92,8 @@ internal sealed class VoteContest
                 var bestScore = report.Heuristics == HeuristicsResult.Off ? NeutralScore : PassedScore;
                 var possibleMembers = (liveOutsiders | report.Members) - claimant.Members;
                 yield return new Side(
-                    possibleMembers, Connected: liveOutsiders.Count, Score: bestScore * liveOutsiders.Count, SumWeights(liveOutsiders));
+                    possibleMembers, Connected: liveOutsiders.Count, Score: bestScore * liveOutsiders.Count,
+                    SumWeights(liveOutsiders));
             }
             else if (ledger.CheckClaim(report, identity).Outcome == VoteOutcome.Granted)
             {

@@ -116,7 +116,8 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
         var otherCount = histories.Count(each => each != shownHistory && !each.GetLiveNodes(now).IsEmpty);
         var clonedNodes = histories.Aggregate(NodeSet.Empty, (clones, each) => clones | each.GetClonedNodes(now));
         return new ServedCluster(
-            shownHistory.Record.Cluster, shownHistory.Record.Identity, shownHistory.GetLiveNodes(now), grant.View, grant.Members, otherCount,
+            shownHistory.Record.Cluster, shownHistory.Record.Identity, shownHistory.GetLiveNodes(now), grant.View,
+            grant.Members, otherCount,
             clonedNodes);
     }
 
@@ -138,7 +139,8 @@ internal sealed class VoteService(Func<ulong> newIdentity) : IArbiterService
             // because false sorts before true.
             var silentHistories =
                 histories.Where(each => now - each.LastPollAt > TimeSpan.FromMilliseconds(poll.Terms.TimeoutMs));
-            if (silentHistories.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.LastPollAt)) is not { } evicted)
+            if (silentHistories.MinBy(each => (each.Record.Standing == VoteStanding.Served, each.LastPollAt))
+                is not { } evicted)
                 return null;
             histories.Remove(evicted);
             DeleteRecord(evicted, effects);

@@ -123,7 +123,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     // Whether the timer for an extra poll (ClaimRetryDue) is running.
     private bool _isExtraPollScheduled;
 
-    public IEnumerable<StatusValue> Status => ConfiguredLink is null ? [] : [new("reached", Flag: ConfiguredLink.IsReached)];
+    public IEnumerable<StatusValue> Status =>
+        ConfiguredLink is null ? [] : [new("reached", Flag: ConfiguredLink.IsReached)];
 
     public IEnumerable<Finding> Findings
     {
@@ -375,7 +376,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         _lastVerdict = verdict;
 
         // The witness defers a claim while a rival may still win, so ask again soon.
-        if (verdict.Outcome == VoteOutcome.Deferred) ScheduleExtraPoll(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
+        if (verdict.Outcome == VoteOutcome.Deferred)
+            ScheduleExtraPoll(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
 
         if (verdict.Outcome != VoteOutcome.Granted || HasVoteOf(verdict.Identity)) return;
 
@@ -479,7 +481,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         // Send the weight only if all nodes do. With a quorum disk each node ranks the sides itself, and a node of an
         // earlier release, which knows no weights, would arrive at a different order.
         var weight = _view is { Level: >= FeatureLevel.ServiceWeights } ? _serviceWeight : 0;
-        var report = new PartitionReport(generation, CurrentViewId, Members, state, health, Claim: null, Provenance, weight);
+        var report =
+            new PartitionReport(generation, CurrentViewId, Members, state, health, Claim: null, Provenance, weight);
         var poll = new VotePoll(report, terms, AgeMs: (now - _startedAt).Ticks / TimeSpan.TicksPerMillisecond);
 
         // During a change of witness the configured one is polled too, but only the voting one gets the claim.

@@ -58,7 +58,8 @@ internal sealed class WitnessLinks(NodeId self, Func<ulong> incarnation, Func<lo
     /// </param>
     public void SelectVotingLink(ulong identity, string address)
     {
-        var usesConfigured = address == "" || address == ConfiguredAddress || ConfiguredLink?.CanVoteAs(identity) == true;
+        var usesConfigured =
+            address == "" || address == ConfiguredAddress || ConfiguredLink?.CanVoteAs(identity) == true;
         var previousOptions = usesConfigured ? null : WitnessAddress.Parse(address);
         TargetsPreviousWitness = previousOptions is not null;
         if (ConfiguredLink is QuorumDiskLink disks)

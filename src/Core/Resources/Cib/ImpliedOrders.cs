@@ -102,8 +102,10 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         AddOrderEdges(FindActions(primitive, "cancel"), FindActions(primitive, "demote", "start", "promote"));
         AddOrderEdges(FindActions(primitive, "stop"), FindActions(primitive, "start", "cancel", "delete"));
         AddOrderEdges(FindActions(primitive, "probe"), FindActions(primitive, "reload-agent", "migrate_to"));
-        AddOrderEdges(FindActions(primitive, "probe", "stop", "demote", "reload-agent"), FindActions(primitive, "monitor"));
-        if (primitive.IsOrphan) AddOrderEdges(FindActions(primitive, "clear_failcount"), FindActions(primitive, "stop"));
+        AddOrderEdges(
+            FindActions(primitive, "probe", "stop", "demote", "reload-agent"), FindActions(primitive, "monitor"));
+        if (primitive.IsOrphan)
+            AddOrderEdges(FindActions(primitive, "clear_failcount"), FindActions(primitive, "stop"));
 
         // If the resource's next node is a remote node that is not connected yet, the stop waits for the connection.
         if (primitive.Target?.Connection is { IsActive: false } connection)
@@ -146,8 +148,10 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
         AddOrderEdges(FindActions(connection, "probe"), FindActions(connection.Container, "migrate_to"));
 
         // The probes of the resources on the node, and of its container, finish before the connection stops.
-        var dependentResources = state.Primitives.Where(each => each.RunningOn.Contains(node)).Append(connection.Container);
-        AddOrderEdges(dependentResources.SelectMany(each => FindActions(each, "probe")), FindActions(connection, "stop"));
+        var dependentResources =
+            state.Primitives.Where(each => each.RunningOn.Contains(node)).Append(connection.Container);
+        AddOrderEdges(
+            dependentResources.SelectMany(each => FindActions(each, "probe")), FindActions(connection, "stop"));
 
         // A resource that has yet to be probed on the node starts only after the container has been probed.
         foreach (var each in state.Primitives.Where(each => each.IsProbedOn(node) && !each.IsKnownOn[node.Index]))
@@ -190,7 +194,8 @@ internal sealed class ImpliedOrders(ClusterState state, ClusterAction[] plan)
 
     /// <summary>Orders each earlier action before the later ones that run on the same node.</summary>
     private static void AddOrderEdgesPerNode(ClusterAction[] earlierActions, ClusterAction[] laterActions) =>
-        Array.ForEach(laterActions, then => AddOrderEdges(earlierActions.Where(first => first.Node == then.Node), [then]));
+        Array.ForEach(
+            laterActions, then => AddOrderEdges(earlierActions.Where(first => first.Node == then.Node), [then]));
 
     /// <summary>Orders each earlier action before each later one, except where that would create a cycle.</summary>
     private static void AddOrderEdges(IEnumerable<ClusterAction> earlier, ClusterAction[] laterActions)

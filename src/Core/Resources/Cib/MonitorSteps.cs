@@ -66,7 +66,8 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph, StepTa
 
             if (node is null || !AppliesToRole(operation.Role, role)) continue;
             var mustStart =
-                isStarting || LosesMonitorsWithConnection(node) || !HasUpToDateMonitor(instance, node, operation.IntervalMs);
+                isStarting || LosesMonitorsWithConnection(node)
+                    || !HasUpToDateMonitor(instance, node, operation.IntervalMs);
             if (!mustStart) continue;
             var monitor = graph.Add("monitor", instance, node, isRequired: true, "recurring", operation.IntervalMs);
             if (isStarting && steps.Start is { } start) ClusterAction.Connect(start, monitor, Link.Order);

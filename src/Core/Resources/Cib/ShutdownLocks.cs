@@ -24,7 +24,8 @@ internal static class ShutdownLocks
             // limit has passed. A limit of zero means forever.
             var isLocked = instance.IsActive
                 ? node.IsShuttingDown && instance.RunningOn is [var onlyNode] && onlyNode == node
-                : record.ShutdownLock > 0 && (limitSeconds == 0 || state.Input.Now <= record.ShutdownLock + limitSeconds);
+                : record.ShutdownLock > 0
+                    && (limitSeconds == 0 || state.Input.Now <= record.ShutdownLock + limitSeconds);
             if (!isLocked) continue;
             foreach (var other in state.Nodes.Where(each => each != node))
                 instance.Scores[other.Index] = Score.MinusInfinity;

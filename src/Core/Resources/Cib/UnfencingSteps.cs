@@ -73,11 +73,13 @@ internal sealed class UnfencingSteps(ClusterState state, ActionGraph graph)
     /// </summary>
     private bool HaveParametersChanged(Instance device, Node node)
     {
-        if (node.Attributes["#digests-all"] is not { } recordedChecksums || state.Input.Digest is not { } computeChecksum) return false;
+        if (node.Attributes["#digests-all"] is not { } recordedChecksums
+            || state.Input.Digest is not { } computeChecksum) return false;
         var parameters =
             (state.Rules with { NodeAttributes = node.Attributes }).MergeBlocks(device.Definition.Parameters);
         // For each device, the attribute has an entry that ends with ":AGENT:CHECKSUM".
         return !parameters.All.Any(ParameterChangeDetector.IsMasked)
-            && !recordedChecksums.Contains($":{device.Definition.Type}:{computeChecksum(parameters.All)}", StringComparison.Ordinal);
+            && !recordedChecksums.Contains(
+                $":{device.Definition.Type}:{computeChecksum(parameters.All)}", StringComparison.Ordinal);
     }
 }

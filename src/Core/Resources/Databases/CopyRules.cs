@@ -36,7 +36,8 @@ internal static class CopyRules
         // While part of the data is missing, keep reporting the last position. The part may come back in an older
         // state, and only a comparison with that position would reveal the rollback.
         if (local.IsIncomplete && state.ReportOf(input.Self) is { Copy: var lastReport })
-            local = local with { System = lastReport.System, Id = lastReport.Id, Position = lastReport.Position, Forks = lastReport.Forks };
+            local = local with { System = lastReport.System, Id = lastReport.Id, Position = lastReport.Position,
+                Forks = lastReport.Forks };
 
         // The keeper is about to start a stopped server with whole data, so report it as starting. It will replay WAL,
         // unless it was stopped cleanly as the primary and can resume that role.
@@ -108,7 +109,8 @@ internal static class CopyRules
     /// </summary>
     private static bool IsRolledBack(CopyInput input)
     {
-        if (input.Local is not { Data: CopyData.Whole, Server: ServerState.Down, IsFinal: true, Position: var localEnd })
+        if (input.Local
+            is not { Data: CopyData.Whole, Server: ServerState.Down, IsFinal: true, Position: var localEnd })
             return false;
         if (input.State?.ReportOf(input.Self) is not { } lastReport || lastReport.Name != input.Name) return false;
 

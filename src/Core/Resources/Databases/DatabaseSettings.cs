@@ -67,7 +67,8 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
         };
         var maxLagBytes = maxLagText is null ? DefaultMaxLagBytes : ParseSize(maxLagText);
         fault = FindFault();
-        return new DatabaseSettings(mode ?? ReplicationMode.Sync, maxLagBytes ?? DefaultMaxLagBytes, ParseNames(NodesKey))
+        return new DatabaseSettings(
+            mode ?? ReplicationMode.Sync, maxLagBytes ?? DefaultMaxLagBytes, ParseNames(NodesKey))
         {
             NeverSyncNames = ParseNames(NeverSyncKey), HasArchive = IsSet(StanzaKey) || IsSet(RestoreKey),
             HasBackups = IsSet(StanzaKey) || IsSet(BackupKey),
@@ -101,7 +102,8 @@ internal sealed record DatabaseSettings(ReplicationMode Mode, ulong MaxLagBytes,
     {
         var digitCount = text.TakeWhile(char.IsAsciiDigit).Count();
         // The unit is 2 to the power of this number, which is null for an unknown unit.
-        int? unitShift = text[digitCount..].Trim() switch { "" or "B" => 0, "kB" => 10, "MB" => 20, "GB" => 30, _ => null };
+        int? unitShift =
+            text[digitCount..].Trim() switch { "" or "B" => 0, "kB" => 10, "MB" => 20, "GB" => 30, _ => null };
         var isNumber = ulong.TryParse(text.AsSpan(0, digitCount), CultureInfo.InvariantCulture, out var number);
         if (!isNumber || unitShift is null) return null;
         var overflows = number > ulong.MaxValue >> unitShift;

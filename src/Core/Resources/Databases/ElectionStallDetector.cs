@@ -58,7 +58,8 @@ internal sealed class ElectionStallDetector
         if (input.State is not { } state) return new ElectionProgress(input.Attempt);
         var isOwnElection = state.Record.Attempt == input.Attempt;
         return isOwnElection
-            ? new ElectionProgress(input.Attempt, state.Revision, input.Nodes.Where(state.HasAnswered), input.Local.Position)
+            ? new ElectionProgress(
+                input.Attempt, state.Revision, input.Nodes.Where(state.HasAnswered), input.Local.Position)
             : new ElectionProgress(input.Attempt);
     }
 

@@ -42,7 +42,8 @@ internal static class PrimaryRules
         // A standby to which clients cannot connect becomes synchronous only if there is no other. If such a standby
         // alone had a write, a failover would have to promote it.
         var eligibleNodes = input.Members - input.NeverSyncNodes;
-        var hasReachableStandby = streams.Any(each => eligibleNodes.Contains(each.Copy.Node) && AcceptsClients(each.Copy));
+        var hasReachableStandby =
+            streams.Any(each => eligibleNodes.Contains(each.Copy.Node) && AcceptsClients(each.Copy));
         CopyName[] streaming = [.. streams.Select(each => each.Copy).Where(MayBeSynchronous)];
         CopyName[] alreadySynchronous = [.. record.Rule.Awaited.Where(MayBeSynchronous)];
         var rule = ChooseRule(input, streaming, alreadySynchronous);
@@ -67,7 +68,8 @@ internal static class PrimaryRules
         return new CopyStep.Wait(IsUrgent: !hasCaughtUp && input.Age < StandbyConnectGrace);
 
         bool MayBeSynchronous(CopyName copy) =>
-            IsUsable(copy) && !input.NeverSyncNodes.Contains(copy.Node) && (!hasReachableStandby || AcceptsClients(copy));
+            IsUsable(copy) && !input.NeverSyncNodes.Contains(copy.Node)
+                && (!hasReachableStandby || AcceptsClients(copy));
 
         bool AcceptsClients(CopyName copy) => state.ReportOf(copy.Node) is { Copy.IsUnreachable: false };
 

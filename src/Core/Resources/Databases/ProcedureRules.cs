@@ -36,7 +36,9 @@ internal static class ProcedureRules
             return IsNextToRestart(input, state, procedure) ? new CopyStep.Stop() : null;
         var isStageComplete =
             GetAwaitedNodes(state, input.Nodes, input.Members).IsEmpty && procedure.AppliesTo(input.Local);
-        return isStageComplete ? new CopyStep.Commit(AdvanceAfterStandbysAreReady(input, state.Record, procedure)) : null;
+        return isStageComplete
+            ? new CopyStep.Commit(AdvanceAfterStandbysAreReady(input, state.Record, procedure))
+            : null;
     }
 
     /// <summary>The nodes for which the present stage waits.</summary>

@@ -174,7 +174,9 @@ internal sealed class ArmedWatchdogs(FencingState state)
         // If the members' files differ, the lost node may have had any of those files. Its last incarnation is then in
         // doubt too.
         var doubtedIncarnation =
-            isNodeFileKnown && DoMembersAgreeOnWatchdog(view, fact) ? Math.Min(lastIncarnation, fact.Doubted) : lastIncarnation;
+            isNodeFileKnown && DoMembersAgreeOnWatchdog(view, fact)
+                ? Math.Min(lastIncarnation, fact.Doubted)
+                : lastIncarnation;
 
         // The last incarnation that is known to be off; zero if there is none.
         var endedIncarnation = state.OffFacts.FirstOrDefault(each => each.Node == node).Life;

@@ -210,7 +210,8 @@ internal sealed class Detachments(FencingState state)
     private void StoreFact(DetachFact fact, IReadOnlyList<InstanceState> instances, Effects effects)
     {
         var record = new DetachRecord(fact, instances);
-        if (_records.TryGetValue(fact.Node.Index, out var storedRecord) && (storedRecord == record || fact.IsOlderThan(storedRecord.Fact)))
+        if (_records.TryGetValue(fact.Node.Index, out var storedRecord)
+            && (storedRecord == record || fact.IsOlderThan(storedRecord.Fact)))
             return;
         _announcedDirectly -= fact.Node;
         _records[fact.Node.Index] = record;

@@ -44,7 +44,8 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// False for a watchdog, which spares a member. False for kdump, which only listens
     /// (scenario <c>a-restarted-node-joins-while-kdump-waits-for-it</c>). False for a storage fence, so that a
     /// restarted target may join: the confirmation covers the new incarnation only if it is a member, and otherwise
-    /// each new incarnation would be fenced again (scenario <c>a-node-that-cannot-stop-a-resource-keeps-no-storage</c>).
+    /// each new incarnation would be fenced again (scenario
+    /// <c>a-node-that-cannot-stop-a-resource-keeps-no-storage</c>).
     /// </remarks>
     public bool CutsPower { get; set; }
 
@@ -93,7 +94,9 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// them may reach a switch that the coordinator cannot. Each round of the levels begins with the next member, so
     /// that eventually every member has tried every level.
     /// </summary>
-    /// <param name="membersWithFailedCheck">Members whose last check of a device of this level failed. They are chosen last.</param>
+    /// <param name="membersWithFailedCheck">
+    /// Members whose last check of a device of this level failed. They are chosen last.
+    /// </param>
     public NodeId? ChooseExecutor(View view, NodeId coordinator, int levelCount, NodeSet membersWithFailedCheck)
     {
         Invariant.That(view.Contains(coordinator));
@@ -111,7 +114,8 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
 
         // Return the candidate at that position. Members with a failed check come last, and the coordinator is first
         // within its group.
-        foreach (var preferenceGroup in (ReadOnlySpan<NodeSet>)[candidates - membersWithFailedCheck, candidates & membersWithFailedCheck])
+        foreach (var preferenceGroup in (ReadOnlySpan<NodeSet>)[candidates - membersWithFailedCheck,
+            candidates & membersWithFailedCheck])
         {
             if (preferenceGroup.Contains(coordinator))
             {

@@ -91,7 +91,8 @@ internal sealed class FenceAttempts(
         next.AllNodes.MakeRoomIn(ref _joinDeadlines);
     }
 
-    public void OnDeviceCheckFailuresChanged(DeviceDoubted doubted) => _membersWithFailedCheck[doubted.Device] = doubted.By;
+    public void OnDeviceCheckFailuresChanged(DeviceDoubted doubted) =>
+        _membersWithFailedCheck[doubted.Device] = doubted.By;
 
     public void OnNodesKeptOut(NodesKeptOut keptOut)
     {

@@ -32,7 +32,8 @@ internal readonly record struct FencedMembers(NodeSet Unaware, NodeSet Suspected
             if (reason != OffReason.Fenced || !view.Contains(node) || !MayRunAfterFencing(node, cluster)) continue;
             if (incarnation >= view.LastLifeOf(node)) unaware += node;
             // A later position in the view means that the member joined later.
-            if (lastJoined.IsEmpty || view.PlaceOf(node) > view.PlaceOf(lastJoined.Lowest)) lastJoined = NodeSet.Of(node);
+            if (lastJoined.IsEmpty || view.PlaceOf(node) > view.PlaceOf(lastJoined.Lowest))
+                lastJoined = NodeSet.Of(node);
         }
 
         return new FencedMembers(unaware, view.Level < FeatureLevel.StorageRestarts ? lastJoined : NodeSet.Empty);

@@ -8,8 +8,9 @@ namespace Ocf.Resources;
 /// <summary>
 /// Delays fencing by an impaired node: one with no network carrier, a slow processor or bad links. When two nodes lose
 /// contact, each tries to fence the other first (the "fence race"). An impaired node waits longer than any healthy
-/// node, because the fault is probably its own (scenario <c>an-idle-node-without-a-carrier-does-not-fence-its-peer</c>).
-/// The wait is bounded, so a sole survivor still recovers.
+/// node, because the fault is probably its own (scenario
+/// <c>an-idle-node-without-a-carrier-does-not-fence-its-peer</c>). The wait is bounded, so a sole survivor still
+/// recovers.
 /// </summary>
 internal sealed class ImpairedFencingDelay(FencingState state)
 {
@@ -44,7 +45,8 @@ internal sealed class ImpairedFencingDelay(FencingState state)
             LivenessKinds.AllowsActingWithoutMajority(cluster) ? GetLongestHeadStart(cluster) : TimeSpan.Zero;
 
         // Then give the peer a head start that is as long, and at least long enough to decide a race.
-        var peerHeadStart = TimeSpan.FromTicks(Math.Max(ownHeadStart.Ticks, PairHeadStart.GetMinimumHeadStart(cluster).Ticks));
+        var peerHeadStart =
+            TimeSpan.FromTicks(Math.Max(ownHeadStart.Ticks, PairHeadStart.GetMinimumHeadStart(cluster).Ticks));
         var timeToRegainContact = cluster.Timing.Patience;
         return ownHeadStart + peerHeadStart + timeToRegainContact;
     }

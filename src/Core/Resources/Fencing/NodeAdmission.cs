@@ -161,7 +161,8 @@ internal sealed class NodeAdmission(FencingState state, FenceExecution execution
         var stage = _lastVerdict.IsAdmitted && !_lacksStorage ? NodeStage.Admitted : NodeStage.Voter;
         var needsAcknowledgements = _selfFencing is { IsReady: true } && !_isStoredByQuorum;
         var cutting = execution.TargetsBeingCut & view.Nodes;
-        var isUnchanged = stage == _ownReport.Stage && needsAcknowledgements == _ownReport.IsArmed && cutting == _ownReport.Cutting;
+        var isUnchanged =
+            stage == _ownReport.Stage && needsAcknowledgements == _ownReport.IsArmed && cutting == _ownReport.Cutting;
         if (isUnchanged) return;
         _ownReport = new AdmissionReport(view.Id, stage, needsAcknowledgements, cutting);
         effects.Send(view.Nodes - state.Self, _ownReport);

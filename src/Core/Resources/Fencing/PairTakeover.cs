@@ -7,9 +7,9 @@ namespace Ocf.Resources;
 /// <summary>
 /// Delays the takeover by a node of a pair (a two-node cluster) that has started alone and then learns that its peer is
 /// off. The peer may have run alone meanwhile, and used epochs that this node has not seen. So this class holds back
-/// the <see cref="OffFact"/> about the peer, and raises <see cref="TakeoverBegun"/> to ask for a view with a much higher
-/// epoch. The peer counts as off only once that view is installed. The higher epoch keeps fencing tokens growing, and
-/// makes this node's log win when the two nodes meet.
+/// the <see cref="OffFact"/> about the peer, and raises <see cref="TakeoverBegun"/> to ask for a view with a much
+/// higher epoch. The peer counts as off only once that view is installed. The higher epoch keeps fencing tokens
+/// growing, and makes this node's log win when the two nodes meet.
 /// </summary>
 internal sealed class PairTakeover
 {

@@ -121,7 +121,8 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
         if (resource.IsOrphan) return StopsOrphans ? AgentAction.Stop : null;
         var group = resources.GetGroup(resource.Definition.Index);
         if (!MustStop(group)) return null;
-        var mayRunUnpromoted = !IsStoppingEverything && !IsStorageFenced && group is { IsPromotable: true, IsScoped: false }
+        var mayRunUnpromoted =
+            !IsStoppingEverything && !IsStorageFenced && group is { IsPromotable: true, IsScoped: false }
             && resources.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Demote;
         return mayRunUnpromoted ? AgentAction.Demote : AgentAction.Stop;
     }
@@ -206,7 +207,8 @@ internal sealed class AutonomousStopPolicy(LocalResources resources, AgentCalls 
     }
 
     /// <summary>Whether the quorum of this node's zone allows the group to keep running.</summary>
-    private bool HasZoneQuorum(ResourceGroup group) => !IsStoppingEverything && !HasStoodDown && resources.View is { } view
+    private bool HasZoneQuorum(ResourceGroup group) =>
+        !IsStoppingEverything && !HasStoodDown && resources.View is { } view
         && ZoneQuorum.GetOrCreate(resources.Configuration)
             .AllowsGroupOn(group, resources.Self, view.Nodes, hasClusterQuorum: false);
 

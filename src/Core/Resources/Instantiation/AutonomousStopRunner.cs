@@ -26,7 +26,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
     /// </summary>
     public bool AllowsAction(LocalResource resource, AgentAction action) =>
         !action.MayActivate()
-            || (!_urgentResourceNumbers.Contains(resource.Number) && resources.Tickets.IsActionAllowed(resource, action));
+            || (!_urgentResourceNumbers.Contains(resource.Number)
+                && resources.Tickets.IsActionAllowed(resource, action));
 
     /// <summary>Retries a failed stop after its pause, unless the resource's state has changed meanwhile.</summary>
     public void OnStopAgainDue(StopAgainDue due, Effects effects)
@@ -51,8 +52,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
     }
 
     /// <summary>
-    /// Plans the stops, and begins those that wait for no other. <paramref name="withExpiredTicket"/> lists the resources whose
-    /// ticket has expired; <c>IsPromotedOnly</c> means that a demotion is enough.
+    /// Plans the stops, and begins those that wait for no other. <paramref name="withExpiredTicket"/> lists the
+    /// resources whose ticket has expired; <c>IsPromotedOnly</c> means that a demotion is enough.
     /// </summary>
     private void Advance((LocalResource Resource, bool IsPromotedOnly)[] withExpiredTicket, Effects effects)
     {
@@ -77,7 +78,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         if (wasDemotionSkipped) Advance(withExpiredTicket, effects);
     }
 
-    private StopPlan BuildPlan(LocalResource[] planResources, (LocalResource Resource, bool IsPromotedOnly)[] withExpiredTicket)
+    private StopPlan BuildPlan(
+        LocalResource[] planResources, (LocalResource Resource, bool IsPromotedOnly)[] withExpiredTicket)
     {
         var order = StopOrder.ForConfiguration(resources.Configuration);
         var orphanEdgesByLaterStep = GetOrphanEdges().ToLookup(edge => edge.Then.Index);
@@ -88,7 +90,8 @@ internal sealed class AutonomousStopRunner(LocalResources resources, AgentCalls 
         foreach (var (resource, isPromotedOnly) in withExpiredTicket)
             plan.Add(new StopStep(Array.IndexOf(planResources, resource), IsDemotion: isPromotedOnly), isUrgent: true);
         for (var i = 0; i < planResources.Length; i++)
-            if (planResources[i].State != ResourceState.Stopped && policy.GetRequiredAction(planResources[i]) is { } action)
+            if (planResources[i].State != ResourceState.Stopped
+                && policy.GetRequiredAction(planResources[i]) is { } action)
                 plan.Add(new StopStep(i, IsDemotion: action == AgentAction.Demote));
         return plan;
     }

@@ -223,9 +223,11 @@ internal sealed class DefinitionReconciler(LocalResources resources, AgentCalls 
         // IsUnderMaintenance is also set if only this node is under maintenance. It stands for the whole cluster if
         // this node is not listed individually, or if the cluster file says so.
         var isClusterMaintenance = managementState.IsUnderMaintenance
-            && (!managementState.Maintenance.Contains(resources.Self) || resources.Configuration.Properties.MaintenanceMode);
+            && (!managementState.Maintenance.Contains(resources.Self)
+                || resources.Configuration.Properties.MaintenanceMode);
         if (isClusterMaintenance) return resources.Configuration.AllNodes;
-        var isUnmanaged = !resource.IsOrphan && !managementState.IsManaged[resources.GetGroup(resource.Definition.Index).Index];
+        var isUnmanaged =
+            !resource.IsOrphan && !managementState.IsManaged[resources.GetGroup(resource.Definition.Index).Index];
         return isUnmanaged ? resources.Configuration.AllNodes : managementState.Maintenance;
     }
 

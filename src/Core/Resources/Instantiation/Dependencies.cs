@@ -105,7 +105,8 @@ internal sealed partial record Dependencies(
             var userSteps = new List<StopStep> { new(resource.Index) };
             for (var i = 0; i < userSteps.Count; i++)
             {
-                foreach (var edge in userEdges[userSteps[i].Resource].TakeWhile(_ => userSteps.Count <= 2 * MaxListLength))
+                foreach (var edge in userEdges[userSteps[i].Resource]
+                    .TakeWhile(_ => userSteps.Count <= 2 * MaxListLength))
                 {
                     // A demotion affects only the users of the promoted role. A stop affects all users.
                     var isAffected = edge.Then.IsDemotion || !userSteps[i].IsDemotion;

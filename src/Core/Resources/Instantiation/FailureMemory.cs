@@ -150,7 +150,8 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         boot = "";
         const int fieldCount = 6; // See FormatAttribute. The last field, the reason, may contain spaces.
         var fields = value?.Split(' ', fieldCount);
-        if (fields is not [var firstWord, var countText, var banText, var demandsText, var failedActionText, var reason])
+        if (fields
+            is not [var firstWord, var countText, var banText, var demandsText, var failedActionText, var reason])
             return null;
         // The first word is BOOT@DIGEST@TIME. The digest and the time may be missing.
         var parts = firstWord.Split('@');

@@ -634,7 +634,9 @@ internal sealed class LocalResource(
     public void RequestReload() => _isReloadRequested = Health is not null || MayBeFoundRunning;
 
     /// <summary>Returns true if a reload is to begin now, at an operator's request or for changed parameters.</summary>
-    /// <param name="mayApplyChangedParameters">Whether changed parameters may be applied now without an operator's request.</param>
+    /// <param name="mayApplyChangedParameters">
+    /// Whether changed parameters may be applied now without an operator's request.
+    /// </param>
     /// <param name="isRequestDropped">Set if an operator has requested a reload that is not carried out now.</param>
     public bool TryBeginReload(bool mayApplyChangedParameters, out bool isRequestDropped)
     {

@@ -153,7 +153,8 @@ internal abstract class LocalResourceRegistry
         // (scenario a-rename-undone-by-a-restart-stops-nothing-under-its-user).
         var renameCandidates = records.Where(each => each.Successor == "" || Find(each.Resource) is null);
         var renamed =
-            RenameDetector.FindRenames([.. renameCandidates.Select(each => each.ToResource())], Configuration.Resources);
+            RenameDetector.FindRenames(
+                [.. renameCandidates.Select(each => each.ToResource())], Configuration.Resources);
         var created = FindNewResources(records.Select(each => each.Resource).Concat(renamed.Values));
         foreach (var record in records)
         {

@@ -480,7 +480,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
             var statuses = _lastStatuses.Length == count ? _lastStatuses : new NamedStatus[count];
             for (var i = 0; i < count; i++)
             {
-                var status = new NamedStatus(this[firstIndex + i].Definition.Id, BuildStatus(this[firstIndex + i], View.Id));
+                var status =
+                    new NamedStatus(this[firstIndex + i].Definition.Id, BuildStatus(this[firstIndex + i], View.Id));
                 if (status == statuses[i]) continue;
                 // Copy before the first change, because an earlier message may still hold the last array.
                 if (statuses == _lastStatuses) statuses = [.. _lastStatuses];

@@ -93,7 +93,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         var text = hasSucceeded
             ? $"{resource.CallAction.Word()} succeeded"
             : AgentVerdict.Describe(resource.CallAction, reply);
-        var depth = isMonitor && resource.State.IsRunning() ? resource.Monitors[resource.Monitors.CurrentMonitor].Depth : 0;
+        var depth =
+            isMonitor && resource.State.IsRunning() ? resource.Monitors[resource.Monitors.CurrentMonitor].Depth : 0;
         if (depth > 0) text += $" (depth {depth.ToString(CultureInfo.InvariantCulture)})";
         Traces.Add(resource.Number, new TraceEntry(ToUnixMilliseconds(now), !isHealthy, text, reply.Output), effects);
     }
@@ -208,7 +209,8 @@ internal sealed class ResourceMonitor(LocalResources resources, AgentCalls calls
         if (report.Instance is { } reportedInstance && reportedInstance != health.InstanceNumber)
             return HealthOutcome.NotRunning;
         var singleLineReason = string.Concat(report.Reason.Select(static each => char.IsControl(each) ? ' ' : each));
-        var reason = ResourceStatus.TruncateReason(singleLineReason == "" ? "reported by its program" : $"reported: {singleLineReason}");
+        var reason = ResourceStatus.TruncateReason(
+            singleLineReason == "" ? "reported by its program" : $"reported: {singleLineReason}");
         health.RecordHeartbeat(report.Health == ResourceHealth.Ok ? null : reason);
         var mustLeaveNode = report.Health == ResourceHealth.FailedHere;
         var reportsFailure = report.Health > ResourceHealth.Degraded; // Failed or FailedHere.

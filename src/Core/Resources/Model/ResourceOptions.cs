@@ -96,10 +96,12 @@ internal static class ResourceOptions
             + "the key, a system service leaves a node after three failures, if it can run on another one.",
             OptionTraits.AlwaysListed)
         .Add(
-            "failure-timeout", Duration, owner => owner.FailureTimeout, (owner, value) => owner with { FailureTimeout = value },
+            "failure-timeout", Duration, owner => owner.FailureTimeout,
+            (owner, value) => owner with { FailureTimeout = value },
             "The fail count is cleared after this time without a failure; 0s keeps it.", OptionTraits.AlwaysListed)
         .Add(
-            "allow-migrate", Flag, owner => owner.AllowsMigration, (owner, value) => owner with { AllowsMigration = value },
+            "allow-migrate", Flag, owner => owner.AllowsMigration,
+            (owner, value) => owner with { AllowsMigration = value },
             "Whether the resource moves to another node while it runs, as a virtual machine can. Its agent needs "
             + "the actions migrate_to and migrate_from. In a group the members before it need it too.",
             OptionTraits.Vital)
@@ -117,7 +119,8 @@ internal static class ResourceOptions
     public static OptionTable<ResourceGroup> Group { get; } = new OptionTable<ResourceGroup>(
         "meta", new(Index: 0, Id: "", Members: [], Scores: [], Stickiness: 0, Started: true))
         .Add(
-            "resource-stickiness", AnyScore, owner => owner.Stickiness, (owner, value) => owner with { Stickiness = value },
+            "resource-stickiness", AnyScore, owner => owner.Stickiness,
+            (owner, value) => owner with { Stickiness = value },
             "The score by which the resource prefers the node on which it runs. The default is that of the "
             + "cluster.",
             OptionTraits.AlwaysListed | OptionTraits.Summed | OptionTraits.DerivedDefault)
@@ -138,7 +141,8 @@ internal static class ResourceOptions
             "Whether the cluster starts and stops the resource. It monitors the resource in any case.",
             OptionTraits.Vital)
         .Add(
-            "maintenance", Flag, owner => owner.IsUnderMaintenance, (owner, value) => owner with { IsUnderMaintenance = value },
+            "maintenance", Flag, owner => owner.IsUnderMaintenance,
+            (owner, value) => owner with { IsUnderMaintenance = value },
             "Leaves the resource alone: it is neither started, stopped nor monitored.", OptionTraits.Vital)
         .Add(
             "quorum-scope", Text, owner => owner.QuorumScope, (owner, value) => owner with { QuorumScope = value },
@@ -151,7 +155,8 @@ internal static class ResourceOptions
     /// </summary>
     public static OptionTable<Resource> Member { get; } = new OptionTable<Resource>("meta", Defaults)
         .Add(
-            "resource-stickiness", AnyScore, owner => owner.Stickiness, (owner, value) => owner with { Stickiness = value },
+            "resource-stickiness", AnyScore, owner => owner.Stickiness,
+            (owner, value) => owner with { Stickiness = value },
             "That of a member adds to that of its group while the member runs.", OptionTraits.Summed)
         .Add(
             "target-role", TargetRoleChoices, owner => owner.Started, (owner, value) => owner with { Started = value },
@@ -218,7 +223,8 @@ internal static class ResourceOptions
             "The resource has failed when this control group is empty, such as /system.slice/nginx.service for a "
             + "unit of systemd.")
         .Add(
-            "port", new NumberType(Min: 1, ushort.MaxValue), owner => owner.Port, (owner, value) => owner with { Port = value },
+            "port", new NumberType(Min: 1, ushort.MaxValue), owner => owner.Port,
+            (owner, value) => owner with { Port = value },
             "The resource has failed when no program listens at this TCP port any more.")
         .Add(
             "file", Text, owner => owner.File, (owner, value) => owner with { File = value },

@@ -123,7 +123,9 @@ public static class FencingNeed
         if (nodesWithoutTicket.IsEmpty && hasNewlyFailedNodes) survivors &= situation.Reported;
         if (membersToFence.IsEmpty) return membersToFence;
         // Fence only if the survivors could still manage resources, which normally means that they keep the quorum.
-        return Authority.WouldManage(survivors, situation.Quorum, situation.Configuration) ? membersToFence : NodeSet.Empty;
+        return Authority.WouldManage(survivors, situation.Quorum, situation.Configuration)
+            ? membersToFence
+            : NodeSet.Empty;
     }
 
     /// <summary>

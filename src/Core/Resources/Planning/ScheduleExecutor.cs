@@ -120,7 +120,8 @@ internal sealed class ScheduleExecutor
     }
 
     /// <summary>Whether the resource's steps wait for an action outside the schedule, such as a notification.</summary>
-    public bool WaitsForUnscheduledAction(int resource) => _hasUnscheduledActionByComponent[_model.ComponentByResource[resource]];
+    public bool WaitsForUnscheduledAction(int resource) =>
+        _hasUnscheduledActionByComponent[_model.ComponentByResource[resource]];
 
     /// <summary>Whether a stop or demotion of the resource has been sent, or is under way, on any member.</summary>
     public bool IsStoppingOrDemoting(int resource) => !GetBusyNodes(resource)

@@ -282,8 +282,10 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
             if (promotedNodes.Contains(node)) promotedOnThisNode++;
         }
 
-        Invariant.That(promotedOnThisNode <= promotedOnMembers && promotedOnMembers + promotedOnLostNodes < uniqueClone.Max);
-        if (promotedOnMembers >= uniqueClone.PromotedMax || promotedOnThisNode >= uniqueClone.PromotedNodeMax) return false;
+        Invariant.That(
+            promotedOnThisNode <= promotedOnMembers && promotedOnMembers + promotedOnLostNodes < uniqueClone.Max);
+        if (promotedOnMembers >= uniqueClone.PromotedMax || promotedOnThisNode >= uniqueClone.PromotedNodeMax)
+            return false;
         var hasRoom = promotedOnMembers + promotedOnLostNodes < uniqueClone.PromotedMax;
         if (hasRoom) admitted[GetAdmittedIndex(resource, isPromotion: true)] += node;
         else RecordBlockingLostNodes(resource, lost);

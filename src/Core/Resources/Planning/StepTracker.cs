@@ -178,7 +178,8 @@ internal sealed class StepTracker(SchedulerModel model)
             {
                 var predecessor = _steps[index];
                 step.HasOpenPredecessor |=
-                    predecessor.HasOpenPredecessor || (predecessor.Action != AgentAction.Monitor && IsOpen(predecessor));
+                    predecessor.HasOpenPredecessor
+                        || (predecessor.Action != AgentAction.Monitor && IsOpen(predecessor));
             }
 
             var isPremature = step is { HasOpenPredecessor: true, Action: AgentAction.Start or AgentAction.Promote }

@@ -25,7 +25,8 @@ internal sealed class ArbiterCallRouter(TicketClient client)
 
     /// <summary>A mask in which bit i is set if the ticket's arbiter number i does not answer this node.</summary>
     public int UnreachableMask =>
-        client.Ticket.Arbiters.Select((each, i) => _lastErrorByArbiter.ContainsKey(GetArbiterKey(each)) ? 1 << i : 0).Sum();
+        client.Ticket.Arbiters.Select((each, i) => _lastErrorByArbiter.ContainsKey(GetArbiterKey(each)) ? 1 << i : 0)
+            .Sum();
 
     /// <summary>The arbiters that do not answer this node, each with the reason.</summary>
     public IEnumerable<string> Faults =>

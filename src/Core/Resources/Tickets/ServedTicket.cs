@@ -151,7 +151,8 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord storedRecord
         {
             // The silence period is the longest gap between the requests of a live lessee. A series of requests counts
             // once it has lasted for two such periods, and ends after a gap of one.
-            var countsFrom = now < _cloneWarningPeriod.Until ? _cloneWarningPeriod.From : now + request.Silence + request.Silence;
+            var countsFrom =
+                now < _cloneWarningPeriod.Until ? _cloneWarningPeriod.From : now + request.Silence + request.Silence;
             _cloneWarningPeriod = (countsFrom, now + request.Silence);
         }
     }

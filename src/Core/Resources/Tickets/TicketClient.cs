@@ -322,7 +322,8 @@ internal sealed class TicketClient(string site, ArbitratedTicket ticket, ulong l
         // The holder goes first, then the site that the term names, then the others in their configured order.
         var sitesInTurn = Ticket.Sites.OrderBy(each => each != Term.Site);
         var rank = Holder == site ? 0 : sitesInTurn.ToList().IndexOf(site);
-        if (Term.IsGrant && _consecutiveVacantRounds > RoundsPerRank * rank && ShouldAcquire()) return TicketAction.Acquire;
+        if (Term.IsGrant && _consecutiveVacantRounds > RoundsPerRank * rank && ShouldAcquire())
+            return TicketAction.Acquire;
         // Release as long as any arbiter still has a reservation of this cluster from an earlier term.
         if (duty == TicketDuty.Release
             && Answers.Any(each => IsReservedForThisCluster(each) && each.HeldIn.Precedes(Term)))

@@ -115,7 +115,8 @@ internal sealed class InstanceHealth(Resource resource, int resourceNumber)
     /// <summary>
     /// Records a heartbeat check. Returns true once, when the silence has become a failure. It counts checks rather
     /// than time, because a node that was paused has yet to read the heartbeats of that period.
-    /// <paramref name="isMonitoringSuspended"/> is true while the resource is not monitored, and the count then starts again.
+    /// <paramref name="isMonitoringSuspended"/> is true while the resource is not monitored, and the count then starts
+    /// again.
     /// </summary>
     public bool RecordHeartbeatCheck(NoReportDue timer, bool isMonitoringSuspended, Effects effects)
     {

@@ -108,11 +108,13 @@ internal static class Consequences
         yield return new("arming", text, IsHarmful: false);
 
         // If a node's daemon dies, only fencing can stop its resources when their ticket's lease expires.
-        var leasedTickets = disarms ? FormatList(TicketBinding.ListAll(next).Select(each => each.Ticket).Distinct()) : "";
+        var leasedTickets =
+            disarms ? FormatList(TicketBinding.ListAll(next).Select(each => each.Ticket).Distinct()) : "";
         if (leasedTickets != "")
             yield return new(
                 Consequence.Site,
-                $"leave the resources of the ticket {leasedTickets} running if a daemon dies, while another site may start "
+                $"leave the resources of the ticket {leasedTickets} running if a daemon dies, while another "
+                + $"site may start "
                 + "them too",
                 IsHarmful: true);
     }
@@ -194,7 +196,8 @@ internal static class Consequences
     /// Returns the resources that should run, but lose their last instance in a role. <paramref name="getRoleNodes"/>
     /// returns the nodes on which a resource has that role.
     /// </summary>
-    private static List<string> FindResourcesLosingRole(DryRun dryRun, Func<ResourceTable, int, NodeSet> getRoleNodes) =>
+    private static List<string> FindResourcesLosingRole(
+        DryRun dryRun, Func<ResourceTable, int, NodeSet> getRoleNodes) =>
     [
         .. from @group in dryRun.Before.Configuration.Groups
            where dryRun.After.IsWanted[@group.Index]

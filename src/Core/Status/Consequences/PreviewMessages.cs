@@ -99,7 +99,9 @@ public sealed partial record PreviewCommand(
         if (subjects is [])
             return Previewed.CreateRefusal(CommandSubjectResolver.DescribeNotFound(kind, Subject, cluster));
         if (kind.IsSwitchover)
-            return CurrentSituation is { } currentSituation ? PreviewSwitchover(currentSituation, node) : Previewed.CreateParts(steps: null);
+            return CurrentSituation is { } currentSituation
+                ? PreviewSwitchover(currentSituation, node)
+                : Previewed.CreateParts(steps: null);
         if (CurrentSituation is not { } situation)
         {
             // A manager from a plug-in may still provide the steps, though not their consequences.

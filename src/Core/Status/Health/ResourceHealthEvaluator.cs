@@ -95,7 +95,8 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
         if (!isRunning && HasInstanceIn(resource, ResourceState.Failed))
             return CreateFault(resource, Down.Of(resource.Id), "failed");
         // An instance is a struct, so a null node means that none was found.
-        if (resource.Instances.FirstOrDefault(each => IsChangingOrMigrating(each.State)) is { Node: not null } busyInstance)
+        if (resource.Instances
+            .FirstOrDefault(each => IsChangingOrMigrating(each.State)) is { Node: not null } busyInstance)
             return EvaluateBusy(resource, target, busyInstance.State);
         return isRunning
             ? FindRoleFault(resource, target) ?? EvaluateRunning(resource, target)
@@ -110,7 +111,8 @@ internal sealed class ResourceHealthEvaluator(StatusTold status, HealthFacts fac
     private static bool HasInstanceIn(ResourceSummary resource, ResourceState state) =>
         resource.Instances.Any(each => each.State == state);
 
-    private static bool IsChangingOrMigrating(ResourceState state) => state.IsChanging() || state == ResourceState.Departed;
+    private static bool IsChangingOrMigrating(ResourceState state) =>
+        state.IsChanging() || state == ResourceState.Departed;
 
     /// <summary>
     /// Judges a resource that is changing state. A missing primary stays critical, because clients have none while

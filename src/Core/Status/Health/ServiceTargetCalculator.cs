@@ -30,7 +30,8 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
     /// depend on such a group through mandatory colocation or order constraints.
     /// </summary>
     /// <param name="arbitratedTickets">The ticket states that this node has received from the arbiters.</param>
-    public void FindGroupsLackingTicket(IReadOnlyList<TicketState> heldTickets, IReadOnlyList<TicketStatus> arbitratedTickets)
+    public void FindGroupsLackingTicket(
+        IReadOnlyList<TicketState> heldTickets, IReadOnlyList<TicketStatus> arbitratedTickets)
     {
         var hasChanged = false;
         foreach (var constraint in cluster.Tickets)
@@ -81,7 +82,8 @@ internal sealed class ServiceTargetCalculator(ClusterConfiguration cluster)
         var instances = Math.Min(group.CloneOptions?.Max ?? 1, Math.Max(1, allowedNodes.Count));
         var needsPrimary = group is { IsPromotable: true, StaysUnpromoted: false };
         var promoted = needsPrimary ? group.CloneOptions?.PromotedMax ?? 1 : 0;
-        return new ServiceTarget(group.Id, instances, promoted, _startLackByGroup[group.Index], _promotionLackByGroup[group.Index]);
+        return new ServiceTarget(
+            group.Id, instances, promoted, _startLackByGroup[group.Index], _promotionLackByGroup[group.Index]);
     }
 
     /// <summary>Classifies a ticket that this site does not hold, by what the arbiters have reported.</summary>

@@ -136,9 +136,11 @@ internal sealed class Waits(
     private AdvisedWait DescribeFencingWait(IReadOnlyList<FenceLine> fenceHistory)
     {
         var reason = $"recovery needs the fencing of {FormatNames(_nodesAwaitingFencing)}";
-        var failedFencing = _nodesAwaitingFencing.Select(node => fenceHistory.LastOrDefault(line => line.Target == cluster.NameOf(node)))
+        var failedFencing = _nodesAwaitingFencing.Select(
+            node => fenceHistory.LastOrDefault(line => line.Target == cluster.NameOf(node)))
             .FirstOrDefault(line => line is { Outcome: not FenceLine.Confirmed });
-        if (failedFencing is null) return CreateWait(ClusterSubject, reason, ListFencingRemedies(_nodesAwaitingFencing));
+        if (failedFencing is null)
+            return CreateWait(ClusterSubject, reason, ListFencingRemedies(_nodesAwaitingFencing));
         var repair = AdviseInquiry("to see why, and then repair the device", "ocf fence history");
         return CreateWait(
             ClusterSubject, $"{reason}, and the last attempt to fence {failedFencing.Target} has failed",
@@ -210,7 +212,8 @@ internal sealed class Waits(
         if (new ForcedPromotion(cluster, copies) is not { ElectionObstacle: { } why } forcedPromotion) return null;
         // An agent that runs without its data may just be looking in the wrong place, and a forced promotion would
         // discard that data.
-        var nodesWithoutData = forcedPromotion.MissingNodes & members & situation.Table.RunningOn(group.Members[0].Index);
+        var nodesWithoutData =
+            forcedPromotion.MissingNodes & members & situation.Table.RunningOn(group.Members[0].Index);
         var restartAdvice = AdviseCommand(OperatorAction.Restart, group.Id) with
         {
             Condition =
@@ -221,7 +224,8 @@ internal sealed class Waits(
             .Select(
                 node => nodesWithoutData.Contains(node) ? [restartAdvice] : ListNodeRemedies(group, node, situation));
         var forcedPromotions =
-            forcedPromotion.Candidates.Select(node => AdviseCommand(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
+            forcedPromotion.Candidates
+                .Select(node => AdviseCommand(OperatorAction.ForcePromote, group.Id, cluster.NameOf(node))
                 with { Condition = $"only to {forcedPromotion.DescribeLoss(node)}" });
         Advice[] restore = copies.Settings.HasBackups && !nodesWithoutData.IsEmpty
             ? [AdviseInquiry("if no copy has the data any more", $"ocf database restore {group.Id} latest")]

@@ -50,7 +50,8 @@ internal static class TogetherAndApart
         // Resources have the same shared-node key if groups and mandatory colocations keep them on one node.
         var sharedNodeKey = model.SharedNodes.KeyOf(pair.One, antiColocation.DependentRole);
         var mustShareNode =
-            sharedNodeKey is not null && sharedNodeKey == model.SharedNodes.KeyOf(pair.Other, antiColocation.PrimaryRole);
+            sharedNodeKey is not null
+                && sharedNodeKey == model.SharedNodes.KeyOf(pair.Other, antiColocation.PrimaryRole);
         if (pair.One.Parent is { Kind: ResourceKind.Group } group && group == pair.Other.Parent)
         {
             var isClonedInSameRole = group.HasInstances && antiColocation.DependentRole == antiColocation.PrimaryRole;

@@ -46,7 +46,8 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
                 sibling != group && sibling.Members.Any(member => !truth.Promotion(member.Index).MayRunOn.IsEmpty));
         return promotedSiblingCount < clone.PromotedMax
             ? null
-            : $"{resource.Id} is promoted, while {promotedSiblingCount} other instances may still be, with the power on";
+            : $"{resource.Id} is promoted, while {promotedSiblingCount} other instances may still be, with "
+                + $"the power on";
     }
 
     /// <summary>
@@ -62,7 +63,8 @@ internal sealed class FenceBeforeTakeoverChecker(ITruth truth) : IChecker
             IsExercised = true;
             if (possiblyActiveNodes.Count < maxActive) continue;
             var isPromotion = roleTruth == truth.Promotion(resource.Index);
-            if (isPromotion && SwitchoverWithoutStopExemption.Excuses(truth, resource, possiblyActiveNodes + node)) continue;
+            if (isPromotion && SwitchoverWithoutStopExemption.Excuses(truth, resource, possiblyActiveNodes + node))
+                continue;
             return $"{truth.Cluster.NameOf(node)} {actionVerb} {resource.Id}, which "
                 + $"{truth.Cluster.NamesOf(possiblyActiveNodes)} may still {stateVerb}, with the power on";
         }

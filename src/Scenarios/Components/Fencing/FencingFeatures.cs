@@ -235,7 +235,8 @@ internal static class FencingFeatures
     /// </summary>
     private static void AddDeviceChange(ScenarioDraft draft)
     {
-        if (draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray() is not [.., var lastDevice] devices) return;
+        if (draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().ToArray() is not [.., var lastDevice] devices)
+            return;
         // The timeout must fit the token, so it is longer if the token is long.
         var change = $"timeout: {(draft.GetSetting("timing", "token") == "5s" ? 80 : 40)}s";
         // "dog" and "pill" are the ids that the features above give a watchdog and a poison pill. A pair gets no spare,

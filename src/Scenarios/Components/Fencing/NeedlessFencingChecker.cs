@@ -39,7 +39,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
     private readonly NodeId[] _fencedBy = new NodeId[truth.Cluster.Nodes.Count];
 
     // By requester and target: the target's latest incarnation in the requester's view, as of the last request.
-    private readonly ulong[,] _targetIncarnationsAtLastRequest = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
+    private readonly ulong[,] _targetIncarnationsAtLastRequest =
+        new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
 
     // By requester and target: set if the last request came from a node with a defect (see DescribeDefect), which
     // should have let its healthy target fence first. That becomes a violation only if the power is then really cut.
@@ -127,7 +128,8 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
         if (!wasWell)
         {
             var wasFaultless = truth.HadLastedLongEnough(truth.FaultlessSince(entry.Target), decidedAt);
-            if (!wasFaultless || DegradedMemberExemption.ExcusesFencingAfterMinority(truth, entry.Target, decidedAt)) return null;
+            if (!wasFaultless || DegradedMemberExemption.ExcusesFencingAfterMinority(truth, entry.Target, decidedAt))
+                return null;
             return $"{requester} has {target} fenced, which had no fault, while too few others were running";
         }
         var isExempt = _lossyLink.Excuses(entry.Target)

@@ -53,7 +53,8 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
                     if (CheckDelivery(_incarnationNames[node.Index], delivered.Item) is { } violation) return violation;
                     if (delivered.IsEnding) _judge.Add(new GroupEndingEntry(_incarnationNames[node.Index]));
                     var formatted = Format(delivered.Item);
-                    _judge.Add(new GroupDeliveredEntry(_incarnationNames[node.Index], formatted.Name, formatted.Content));
+                    _judge.Add(
+                        new GroupDeliveredEntry(_incarnationNames[node.Index], formatted.Name, formatted.Content));
                     break;
             }
         }
@@ -71,7 +72,8 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
         _lastDelivered[key] = item.Number;
         return item.Number > last
             ? null
-            : $"{receiver} is told message {item.Number} of {FormatIncarnation(item.From.Node, item.From.Life)}, and has heard up "
+            : $"{receiver} is told message {item.Number} of {FormatIncarnation(item.From.Node, item.From.Life)}, and "
+                + $"has heard up "
                 + $"to {last} before ({DeliveryRules.NoDuplication})";
     }
 
@@ -84,7 +86,8 @@ internal sealed class GroupOrderChecker(IExactTruth truth) : IChecker
         _incarnationNames[node.Index] = name;
         // The founder's incarnation makes the name unique even if a view id recurs.
         var viewName = $"{view.Id.Packed}.{view.IncarnationOf(view.Id.Founder)}";
-        _judge.Add(new GroupViewEntry(name, viewName, FormatIncarnations(view.Nodes, view), FormatIncarnations(begun.Together, view)));
+        _judge.Add(new GroupViewEntry(
+            name, viewName, FormatIncarnations(view.Nodes, view), FormatIncarnations(begun.Together, view)));
     }
 
     private string[] FormatIncarnations(NodeSet nodes, View view) =>

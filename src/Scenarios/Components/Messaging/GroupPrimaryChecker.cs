@@ -43,7 +43,8 @@ internal sealed class GroupPrimaryChecker(IServiceTruth truth) : IChecker
         // or if this node has reported it before.
         var report = (formed.Group, primary.Number, node);
         var isNumberReused =
-            primaries.TryGetValue(primary.Number, out var existing) && (existing != primary || _reports.Contains(report));
+            primaries.TryGetValue(primary.Number, out var existing)
+                && (existing != primary || _reports.Contains(report));
         if (isNumberReused && BeforeLevel3Exemption.ExcusesReusedNumber(truth, node, existing.Nodes))
         {
             // The reuse is exempt, so the sequence starts again at this number.

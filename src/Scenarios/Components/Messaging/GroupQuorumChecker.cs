@@ -107,7 +107,8 @@ internal sealed class GroupQuorumChecker(IExactTruth truth) : IChecker
             // member has received a state, keep null, which expects that none is sent.
             var mustReceiveState = usesDynamicVoting || groupMembers.Any(member => member.ReportedQuorum is not null);
             if (mustReceiveState) expected ??= true;
-            if (groupMembers.FirstOrDefault(member => member.ReportedQuorum != expected) is not { } mismatched) continue;
+            if (groupMembers.FirstOrDefault(member => member.ReportedQuorum != expected) is not { } mismatched)
+                continue;
 
             // Reuse a known difference, so that it keeps the time since which it has lasted.
             var existing = _differences.Find(

@@ -55,7 +55,8 @@ internal sealed class CommandAnswerChecker(ITruth truth) : IChecker
             // id of the coordinator's view.
             if (simulator.NewlyRaised[i].Raised is not OrderTaken execution) continue;
             var isFromEarlierView = execution.Epoch < _lastViewByCommand.GetValueOrDefault(execution.Once);
-            if (simulator.OrdersDone.Contains(execution.Once) && !MayRepeat(simulator.NewlyRaised[i].Node, isFromEarlierView))
+            if (simulator.OrdersDone.Contains(execution.Once)
+                && !MayRepeat(simulator.NewlyRaised[i].Node, isFromEarlierView))
                 return "an order is carried out again, although its client was told that it is done";
             if (!_lastViewByCommand.ContainsKey(execution.Once)) _unconfirmed.Add(execution.Once);
             if (!isFromEarlierView) _lastViewByCommand[execution.Once] = execution.Epoch;

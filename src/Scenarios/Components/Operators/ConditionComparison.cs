@@ -54,7 +54,8 @@ internal sealed class ConditionComparison(IServiceTruth truth, IConditionTruth w
             if (query.Node is { } node && snapshot.Status.Nodes.All(each => each.Number != node.Index)) continue;
             var actual = Evaluate(LiveFacts.All[query.Fact], query.BuildArguments(query.Resource));
             // A fact that the node reports as unknown, without bounds, is never wrong.
-            if (Evaluate(snapshotFacts[query.Fact], query.BuildArguments(snapshotResourceIndex)) is not { } reported) continue;
+            if (Evaluate(snapshotFacts[query.Fact], query.BuildArguments(snapshotResourceIndex)) is not { } reported)
+                continue;
             var hasChangedSinceRequest = !Equals(actual, truthAtRequest.GetValueOrDefault(query.Text));
             if (hasChangedSinceRequest) continue;
             IsExercised = true;

@@ -19,7 +19,8 @@ internal sealed class FailedMessageChecker
     private readonly HashSet<ulong> _removalRequestedNumbers = [];
 
     /// <summary>Whether the message must still be delivered.</summary>
-    public bool MustBeDelivered(ulong number) => !_possiblyFailedNumbers.Contains(number) && !_removalRequestedNumbers.Contains(number);
+    public bool MustBeDelivered(ulong number) =>
+        !_possiblyFailedNumbers.Contains(number) && !_removalRequestedNumbers.Contains(number);
 
     public void OnPut(PutWithLimit put) => _attemptLimitByText[put.Text] = (ulong)put.Attempts;
 

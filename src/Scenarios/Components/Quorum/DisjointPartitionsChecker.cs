@@ -61,7 +61,8 @@ internal sealed class DisjointPartitionsChecker(ITruth truth) : IChecker
     /// been fenced, nor lost its storage, nor left.
     /// </summary>
     private static bool MayActAlone(IServiceTruth simulator, NodeId node, NodeId peer) =>
-        simulator.KnownOffOn(node).Contains(peer) && !simulator.Fenced(node) && simulator.HasStorage(node) && !simulator.IsLetGo(node);
+        simulator.KnownOffOn(node).Contains(peer) && !simulator.Fenced(node) && simulator.HasStorage(node)
+            && !simulator.IsLetGo(node);
 
     /// <summary>
     /// Returns whether the views are the two halves of a two-node cluster. This is judged by the revision of the

@@ -130,7 +130,8 @@ internal static class QuorumRuleFeatures
     /// </summary>
     private static void AddRuleChange(ScenarioDraft draft)
     {
-        var canBecomePair = draft.Members.Length == 2 && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")
+        var canBecomePair =
+            draft.Members.Length == 2 && draft.Members.All(node => draft.GetNodeSetting(node, "votes") == "")
             && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>().All(IsFitForPair);
         var otherSection =
             draft.OneOf([.. Rules.Where(rule => rule.Fits(draft)).Select(rule => FormatQuorumSection(draft, rule))]);

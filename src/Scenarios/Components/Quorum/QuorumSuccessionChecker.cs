@@ -100,7 +100,8 @@ internal sealed class QuorumSuccessionChecker(ITruth truth)
     /// Returns the view's index in the history, or -1. Members and disks are compared too, because a reinstalled
     /// cluster reuses view ids.
     /// </summary>
-    private int FindIndexInHistory(View view) => _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes
+    private int FindIndexInHistory(View view) =>
+        _views.FindLastIndex(each => each.Id == view.Id && each.Nodes == view.Nodes
         && view.Nodes.Where(node => GetDiskNumber(each, node) != GetDiskNumber(view, node)).IsEmpty);
 
     /// <returns>The index at which the view was inserted; null if it was already known.</returns>

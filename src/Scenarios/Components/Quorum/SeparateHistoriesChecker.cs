@@ -21,7 +21,8 @@ internal sealed class SeparateHistoriesChecker(IServiceTruth truth)
             ref var store = ref _stores[node.Index];
             var clusterId = truth.GetClusterId(node);
             var incarnation = truth.LifeOf(node);
-            if ((store.Cluster, store.Incarnation) != (clusterId, incarnation)) store = (clusterId, incarnation, truth.Now);
+            if ((store.Cluster, store.Incarnation) != (clusterId, incarnation))
+                store = (clusterId, incarnation, truth.Now);
             if (clusterId != 0 && truth.Quorate(node) && IsKnownToPeers(node)) settledNodes += node;
         }
 

@@ -11,8 +11,8 @@ namespace Ocf.Scenarios;
 /// recent revisions apply.
 /// </summary>
 /// <remarks>
-/// Each <c>Find…</c> method returns the reason why an action is wrong, or null. An <see cref="ResourceInRole"/> is a resource
-/// in any role, or in the promoted one. In a dependency, <c>First</c> must run before <c>Then</c>. An action's
+/// Each <c>Find…</c> method returns the reason why an action is wrong, or null. An <see cref="ResourceInRole"/> is a
+/// resource in any role, or in the promoted one. In a dependency, <c>First</c> must run before <c>Then</c>. An action's
 /// <c>Order</c> is the coordinator's request for it.
 /// </remarks>
 internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
@@ -56,8 +56,10 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     private string? FindViolation(StartedAction startedAction)
     {
         if (startedAction.Action is AgentAction.Stop or AgentAction.Demote)
-            return FindRunningDependent(startedAction) ?? FindUndemotedPrimary(startedAction) ?? FindMissingNotification(startedAction);
-        var startingRole = new ResourceInRole(startedAction.Resource, IsPromoted: startedAction.Action is AgentAction.Promote);
+            return FindRunningDependent(startedAction) ?? FindUndemotedPrimary(startedAction)
+                ?? FindMissingNotification(startedAction);
+        var startingRole =
+            new ResourceInRole(startedAction.Resource, IsPromoted: startedAction.Action is AgentAction.Promote);
         return FindMissingPrerequisite(startedAction, startingRole)
             ?? FindAntiColocationConflict(startedAction, startingRole)
             ?? FindBan(startedAction)
@@ -79,13 +81,15 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
     /// </summary>
     private string? FindMissingPrerequisite(StartedAction startedAction, ResourceInRole startingRole)
     {
-        foreach (var dependency in GetConstraintsInAllFiles(file => file.PrerequisitesByResource[startingRole.Resource]))
+        foreach (var dependency in GetConstraintsInAllFiles(
+            file => file.PrerequisitesByResource[startingRole.Resource]))
         {
             // A migrating resource is already running.
             if (dependency.Then != startingRole || startedAction.Action == AgentAction.MigrateTo) continue;
             var prerequisiteNodes = dependency.First.GetTruth(truth).PresentOn;
             if (IsMet(prerequisiteNodes)) continue;
-            if (_unseenChange.ExcusesMissingPrerequisite(startedAction.Order, dependency.First.Resource, prerequisiteNodes, IsMet))
+            if (_unseenChange.ExcusesMissingPrerequisite(
+                startedAction.Order, dependency.First.Resource, prerequisiteNodes, IsMet))
                 continue;
             return $"it follows {dependency.First.Describe(_newestFile)}, which is "
                 + (prerequisiteNodes.IsEmpty ? "on no node" : $"only on {_newestFile.NamesOf(prerequisiteNodes)}");
@@ -139,7 +143,8 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         var group = GetGroup(startedAction.Resource);
         var promotedRole = truth.Promotion(startedAction.Resource);
         var isStopAfterDisable = startedAction.Action == AgentAction.Stop && truth.DisabledSince(group) < truth.Now;
-        if (!isStopAfterDisable || IsBegunByNodeItself(startedAction) || promotedRole.StartedOn.Contains(startedAction.Node))
+        if (!isStopAfterDisable || IsBegunByNodeItself(startedAction)
+            || promotedRole.StartedOn.Contains(startedAction.Node))
             return null;
 
         // This is a replica that the coordinator stops after a disable. Look for a primary that is not demoted yet.
@@ -179,20 +184,24 @@ internal sealed class ConstraintChecker(IServiceTruth truth) : IChecker
         if (startedAction.Action == AgentAction.Promote) return null;
         var isBanned =
             RecentFiles.All(
-                file => NodeLocationRules.Forbids(file, file.Groups[GetGroup(startedAction.Resource).Index], startedAction.Node));
+                file => NodeLocationRules.Forbids(
+                    file, file.Groups[GetGroup(startedAction.Resource).Index], startedAction.Node));
         return isBanned ? "the file bans it from that node" : null;
     }
 
     /// <summary>Reports a start for which the node lacks the capacity, according to every recent file.</summary>
     private string? FindCapacityShortage(StartedAction startedAction)
     {
-        if (startedAction.Action == AgentAction.Promote || _newestFile.Resources[startedAction.Resource].Utilization.Count == 0)
+        if (startedAction.Action == AgentAction.Promote
+            || _newestFile.Resources[startedAction.Resource].Utilization.Count == 0)
             return null;
         IsExercised |= _newestFile.Properties.PlacementStrategy != PlacementStrategy.Default;
         var resourcesOnNode = Enumerable.Range(0, truth.ResourceCount)
-            .Where(each => each != startedAction.Resource && truth.ActiveOn(each).Contains(startedAction.Node)).ToList();
+            .Where(each => each != startedAction.Resource && truth.ActiveOn(each).Contains(startedAction.Node))
+            .ToList();
         if (RecentFiles.Any(file => Fits(file, resourcesOnNode))) return null;
-        return _unseenChange.ExcusesCapacityShortage(startedAction, resourcesOnNode, knownResources => RecentFiles.Any(file => Fits(file, knownResources)))
+        return _unseenChange.ExcusesCapacityShortage(
+            startedAction, resourcesOnNode, knownResources => RecentFiles.Any(file => Fits(file, knownResources)))
             ? null
             : "what runs there leaves too little capacity";
 

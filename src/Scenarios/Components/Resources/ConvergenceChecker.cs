@@ -99,7 +99,8 @@ internal sealed class ConvergenceChecker(ITruth truth) : IChecker
         var simulator =
             truth.GetSimulatorTruthOrSkip("what rules and tickets allow", isNeeded: groups.Any(DependsOnAttributes));
         var rules =
-            new PlacementRuleEvaluator(truth.Cluster, simulator?.AttributesOn(members.Lowest), simulator?.DateOn(coordinator));
+            new PlacementRuleEvaluator(
+                truth.Cluster, simulator?.AttributesOn(members.Lowest), simulator?.DateOn(coordinator));
         var runnable = new RunnableNodes(truth, core, rules);
         var exemptions = new RecoveryExemptions(new RecoveryContext(truth, core, rules, runnable, _mayHoldLock));
         return groups.Select(group => FindGroupThatShouldRun(group, runnable, exemptions))

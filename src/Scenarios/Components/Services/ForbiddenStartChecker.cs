@@ -31,7 +31,8 @@ internal sealed class ForbiddenStartChecker(IServiceTruth truth) : IChecker
                     && StaleDecisionExemption.MayPrecedeProhibition(truth, startedAction.Order, prohibition);
                 if (wasOrderedEarlier || IsExcused(startedAction.Order, prohibition)) continue;
                 var verb = startedAction.Action == AgentAction.Promote ? "promotes" : "starts";
-                return $"{truth.Cluster.NameOf(startedAction.Node)} {verb} {truth.Cluster.Resources[startedAction.Resource].Id}, "
+                return $"{truth.Cluster.NameOf(startedAction.Node)} {verb} "
+                    + $"{truth.Cluster.Resources[startedAction.Resource].Id}, "
                     + $"although {prohibition.Description}";
             }
         }

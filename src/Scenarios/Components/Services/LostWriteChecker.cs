@@ -30,5 +30,6 @@ internal sealed class LostWriteChecker(IServiceTruth truth) : IChecker
     private bool IsExcused(DataPromotion promotion) =>
         AsynchronousLagExemption.Excuses(truth, promotion) || ForcedPromotionExemption.Excuses(truth, promotion)
         || ReplicatedStateLostExemption.Excuses(truth)
-        || SurvivorGivenUpExemption.ExcusesLostWrites(truth, promotion, _resourcesWithForcedPromotion.Contains(promotion.Resource));
+        || SurvivorGivenUpExemption.ExcusesLostWrites(
+            truth, promotion, _resourcesWithForcedPromotion.Contains(promotion.Resource));
 }

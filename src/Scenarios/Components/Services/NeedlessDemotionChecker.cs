@@ -49,7 +49,8 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
         for (var i = 0; i < truth.NewlyStartedActions.Count; i++)
             if (truth.NewlyStartedActions[i] is { Action: AgentAction.Demote or AgentAction.Stop } startedAction
                 && IsNeedless(startedAction))
-                return $"{truth.Cluster.NameOf(startedAction.Node)} demotes {truth.Cluster.Resources[startedAction.Resource].Id}, "
+                return $"{truth.Cluster.NameOf(startedAction.Node)} demotes "
+                    + $"{truth.Cluster.Resources[startedAction.Resource].Id}, "
                     + "which is healthy, without a cause";
         return null;
     }
@@ -121,7 +122,8 @@ internal sealed class NeedlessDemotionChecker(IServiceTruth truth) : IChecker
     {
         var cluster = truth.Cluster;
         var node = startedAction.Node;
-        var primariesWithoutCause = truth.PromotedOn(startedAction.Resource) - _demotionCauses[startedAction.Resource].ActiveOrRecent;
+        var primariesWithoutCause =
+            truth.PromotedOn(startedAction.Resource) - _demotionCauses[startedAction.Resource].ActiveOrRecent;
         if (!primariesWithoutCause.Contains(node)) return false;
         var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[startedAction.Resource].Id)];
         // A group is a primary once its last member is promoted, and that member is demoted first.

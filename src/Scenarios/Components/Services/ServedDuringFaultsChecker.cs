@@ -108,7 +108,8 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
     private PlacementRuleEvaluator CreateAttributeRules(NodeSet survivors)
     {
         var referenceNode = (survivors - truth.RemoteNodes).Lowest;
-        return new PlacementRuleEvaluator(truth.Cluster, truth.AttributesOn(referenceNode), truth.DateOn(referenceNode));
+        return new PlacementRuleEvaluator(
+            truth.Cluster, truth.AttributesOn(referenceNode), truth.DateOn(referenceNode));
     }
 
     /// <summary>Returns whether the constraints allow the service to run, whichever partition wins.</summary>
@@ -151,7 +152,8 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         if (part.Role == Role.Unpromoted) return nodes - truth.PromotedOn(lastMember.Index);
 
         // The part needs a primary. In strict mode, a database serves only with a standby beside its primary.
-        var needsStandby = lastMember.IsDatabase && DatabaseSettings.FromResource(lastMember).Mode == ReplicationMode.Strict;
+        var needsStandby =
+            lastMember.IsDatabase && DatabaseSettings.FromResource(lastMember).Mode == ReplicationMode.Strict;
         return needsStandby && running.Count < 2 ? NodeSet.Empty : runnable.FindForPromotion(part.Group, nodes);
     }
 }

@@ -161,7 +161,8 @@ internal static class DisasterFeatures
         var others = FormatList(draft.Members.Except([secondSurvivor]));
         draft.AddStep("at: 190s, edit: property set batch-limit=3");
         draft.AddStep($"when: 'not quorate({secondSurvivor})', from: 260s, until: 261s, restore: all");
-        draft.AddStep($"when: 'quorate({secondSurvivor})', from: 259s, until: 260s, disk: {{node: {others}, how: replaced}}");
+        draft.AddStep(
+            $"when: 'quorate({secondSurvivor})', from: 259s, until: 260s, disk: {{node: {others}, how: replaced}}");
     }
 
     public static string FormatList(IEnumerable<string> nodes) => $"[{string.Join(", ", nodes)}]";

@@ -31,7 +31,8 @@ internal sealed class SiteCapability
         // Evaluate the site's rules as if the ticket were granted to it.
         var grantedAttribute = new AttributeValue(AttributeName.Ticket(ticket.Id), AttributeName.Granted);
         var rules = new PlacementRuleEvaluator(
-            cluster, [.. (site.AttributesOn(referenceNode) ?? []).Union([grantedAttribute])], site.DateOn(referenceNode));
+            cluster, [.. (site.AttributesOn(referenceNode) ?? []).Union([grantedAttribute])],
+            site.DateOn(referenceNode));
         _ticketGroups =
         [
             .. from each in cluster.Tickets

@@ -57,6 +57,8 @@ internal sealed class SiteExclusionChecker(ITruth truth) : IChecker
             rival.Cluster is { } site && _usageTracker.FindUnexcusedUse(_usageTracker.ListUses(site, ticket)) is null;
 
         string DescribeUse(IRivalSite rival) =>
-            rival.Cluster is { } site ? $": {_usageTracker.FindUnexcusedUse(_usageTracker.ListUses(site, ticket))}" : "";
+            rival.Cluster is { } site
+                ? $": {_usageTracker.FindUnexcusedUse(_usageTracker.ListUses(site, ticket))}"
+                : "";
     }
 }

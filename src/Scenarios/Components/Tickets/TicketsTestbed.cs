@@ -158,7 +158,8 @@ internal static class TicketsTestbed
                 "for: 1s..10s, revoke: {ticket: geo}",
                 $"for: 5s..60s, other-site: {draft.OneOf("cut", "crash")}",
                 $"fail-witness: {{how: wipe, name: {arbiter}}}",
-                $"for: 1s..40s, fail-witness: {{how: {draft.OneOf("down", "hang", "crash-on-write")}, name: {arbiter}}}",
+                $"for: 1s..40s, fail-witness: {{how: {draft.OneOf("down", "hang", "crash-on-write")}, "
+                + $"name: {arbiter}}}",
                 $"for: 5s..60s, fail-witness: {{how: cut, name: {arbiter}, from: {from}}}"));
         }
 

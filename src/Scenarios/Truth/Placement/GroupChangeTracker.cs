@@ -123,7 +123,8 @@ internal sealed class GroupChangeTracker(IServiceTruth truth, int groupIndex)
     /// </summary>
     private void UpdateExpiry(ResourceGroup group)
     {
-        if (_mayBeRestartingDaemon) _failuresExpiredBy = truth.Now + group.Members.Max(each => each.FailureTimeout.Ticks);
+        if (_mayBeRestartingDaemon)
+            _failuresExpiredBy = truth.Now + group.Members.Max(each => each.FailureTimeout.Ticks);
         _mayBeRestartingDaemon = truth.Now < _failuresExpiredBy && group.Members.Any(HasFailedOnNodeWithoutQuorum);
     }
 

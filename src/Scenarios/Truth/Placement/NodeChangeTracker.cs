@@ -64,7 +64,8 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     public NodeSet Present => _present.ActiveOrRecent;
 
     /// <summary>The nodes of <see cref="Present"/> that may have just become available.</summary>
-    public NodeSet Arrived => (_arrived.ActiveOrRecent | Degraded | Lagging | truth.Exemptions.Commands.FreedNodes) & Present;
+    public NodeSet Arrived =>
+        (_arrived.ActiveOrRecent | Degraded | Lagging | truth.Exemptions.Commands.FreedNodes) & Present;
 
     /// <summary>The nodes that may count as degraded for <c>sick-node-handover</c>.</summary>
     public NodeSet Degraded => _degraded.ActiveOrRecent;
@@ -248,7 +249,8 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
         var hasFinishedStart = _quorateIncarnation[node.Index] == truth.LifeOf(node);
         if (hasFinishedStart && !StorageUnverified.Contains(node)) return;
         if (truth.IsUp(node) && !truth.AreSwitchesHealthy && truth.Cluster.Fencing.Any(each => each.LeavesPower))
-            _storageUnverified.RecordCauseEnded(NodeSet.Of(node), lingerTime: truth.Cluster.Fencing.Max(each => each.Timeout));
+            _storageUnverified.RecordCauseEnded(
+                NodeSet.Of(node), lingerTime: truth.Cluster.Fencing.Max(each => each.Timeout));
         if (truth.Quorate(node)) _quorateIncarnation[node.Index] = truth.LifeOf(node);
     }
 

@@ -22,7 +22,8 @@ internal readonly record struct OrderRequirement(
     ResourceInRole First, ResourceInRole Then, bool IsSymmetrical, bool IsLocal, int MinInstances = 1);
 
 /// <summary>A colocation requirement: one resource must, or must not, be on the same node as another.</summary>
-internal readonly record struct ColocationRequirement(ResourceInRole Dependent, ResourceInRole Primary, bool IsTogether);
+internal readonly record struct ColocationRequirement(
+    ResourceInRole Dependent, ResourceInRole Primary, bool IsTogether);
 
 /// <summary>
 /// Translates the groups and the mandatory order and colocation constraints of a cluster file into requirements between
@@ -129,8 +130,10 @@ internal sealed class PlacementRequirements
             colocation.DependentRole == Role.Unpromoted || colocation.PrimaryRole == Role.Unpromoted;
         if (!isMandatory || colocation.NodeAttribute is not null || usesUnpromotedRole) yield break;
         var dependent =
-            new ResourceInRole(ResolveMembers(colocation.Dependent)[0].Index, colocation.DependentRole == Role.Promoted);
-        var primary = new ResourceInRole(ResolveMembers(colocation.Primary)[0].Index, colocation.PrimaryRole == Role.Promoted);
+            new ResourceInRole(
+                ResolveMembers(colocation.Dependent)[0].Index, colocation.DependentRole == Role.Promoted);
+        var primary =
+            new ResourceInRole(ResolveMembers(colocation.Primary)[0].Index, colocation.PrimaryRole == Role.Promoted);
         if (!IsUniqueClonePromotion(dependent) && !IsUniqueClonePromotion(primary))
             yield return new ColocationRequirement(dependent, primary, colocation.Score > 0);
     }

@@ -105,7 +105,8 @@ internal sealed class PlacementRuleEvaluator(
     {
         // Without a specification, the condition is a period from Start to End. A null bound is open: comparing with
         // null gives false, so the negated comparison gives true.
-        if (date.Specification is not { } specification) return !(unixSeconds < date.Start) && !(unixSeconds > date.End);
+        if (date.Specification is not { } specification)
+            return !(unixSeconds < date.Start) && !(unixSeconds > date.End);
 
         // A specification gives a range for parts of the date, such as hours 9 to 16. All must match.
         var time = DateTimeOffset.FromUnixTimeSeconds(unixSeconds);

@@ -41,7 +41,8 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     {
         var runningNodes = (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp);
         foreach (var node in runningNodes)
-            if (GetQuorumBasis(runningNodes.Where(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
+            if (GetQuorumBasis(
+                runningNodes.Where(other => other == node || !truth.AreCutForGood(node, other))) != Claim.None)
                 return true;
 
         // The core can be entitled to quorum where the larger sets above are not, such as by sharing a quorate view.
@@ -121,15 +122,18 @@ internal sealed class WorkingCoreFinder(ITruth truth)
     /// </summary>
     public bool LacksExpectedMajorityView()
     {
-        NodeId[] runningNodes = [.. (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp).Select(node => node)];
+        NodeId[] runningNodes =
+            [.. (truth.Cluster.MemberNodes - truth.RemovedNodes).Where(truth.IsUp).Select(node => node)];
         var isUnambiguous =
-            runningNodes.All(node => truth.IsWell(node) && runningNodes.All(other => other == node || IsLinkGoodOrCut(node, other)));
+            runningNodes.All(
+                node => truth.IsWell(node) && runningNodes.All(other => other == node || IsLinkGoodOrCut(node, other)));
         return isUnambiguous
             && runningNodes.Any(node => HasMajority(GrowClique(node)))
             && !runningNodes.Any(node => truth.ViewOf(node) is { } view && HasMajority(view.Nodes));
 
         NodeSet GrowClique(NodeId first) =>
-            runningNodes.Aggregate(NodeSet.Of(first), (group, other) => IsClique(group + other) ? group + other : group);
+            runningNodes.Aggregate(
+                NodeSet.Of(first), (group, other) => IsClique(group + other) ? group + other : group);
 
         bool IsLinkGoodOrCut(NodeId one, NodeId other) =>
             truth.AreInContact(one, other) || truth.AreCutForGood(one, other);

@@ -60,7 +60,8 @@ internal sealed class FollowerProgress
         // After a full batch, count only the delay beyond that of a minimal batch. A slow disk or a distant follower
         // delays all sizes alike, and with small batches such a follower would never catch up.
         var quickAnswerLimit = WasBatchFull ? _baseLatency + QuickAnswerTime : QuickAnswerTime;
-        BatchSize = elapsed > quickAnswerLimit ? EntriesGiven.LeastLength : Math.Min(2 * BatchSize, EntriesGiven.Length);
+        BatchSize =
+            elapsed > quickAnswerLimit ? EntriesGiven.LeastLength : Math.Min(2 * BatchSize, EntriesGiven.Length);
         Invariant.That(BatchSize >= EntriesGiven.LeastLength, BatchSize);
     }
 }

@@ -18,14 +18,18 @@ internal readonly partial record struct AuditedKey([Max(StateLimits.Key)] string
 }
 
 /// <summary>Records what one command of a client has changed. It is formatted only when someone reads it.</summary>
-/// <param name="Number">The record's number in the audit topic, the stream of events to which clients subscribe.</param>
+/// <param name="Number">
+/// The record's number in the audit topic, the stream of events to which clients subscribe.
+/// </param>
 /// <param name="IsAdministrative">The command has changed one of the cluster's internal keys.</param>
 [Wire, Since(FeatureLevel.AuditRecords)]
 internal sealed partial record AuditRecord(
     ulong Number, ulong Revision, NodeId Node, StateAuthor Author, bool IsAdministrative,
     [Max(AuditRecord.MaxKeys)] IReadOnlyList<AuditedKey> Keys)
 {
-    /// <summary>The most keys in one record. Each key is a line of text, and this many always fit in one event.</summary>
+    /// <summary>
+    /// The most keys in one record. Each key is a line of text, and this many always fit in one event.
+    /// </summary>
     public const int MaxKeys = 24;
 
     public string Text => string.Join('\n', Keys.Select(each => each.FormatLine(Revision)));

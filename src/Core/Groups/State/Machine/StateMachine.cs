@@ -26,7 +26,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>The same limit at protocol level 2, which has no client sessions.</summary>
     private const int MaxResultsAtLevel2 = 1000;
 
-    /// <summary>The most snapshot chunks for entries. The other 1024 are for results, sessions and audit records.</summary>
+    /// <summary>
+    /// The most snapshot chunks for entries. The other 1024 are for results, sessions and audit records.
+    /// </summary>
     private const int MaxEntryChunks = SnapshotHead.MaxPieces - 1024;
 
     private readonly StateProcedure[] _procedures = [.. procedures];

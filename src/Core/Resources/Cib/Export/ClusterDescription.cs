@@ -74,7 +74,8 @@ public static class ClusterDescription
             ],
             HadQuorum = true,
             Status = situation.Configuration.AllNodes.Select(
-                node => StatusExporter.BuildNodeRecord(planningInput, situation.Table, node, uncleanNodes.Contains(node))),
+                node =>
+                    StatusExporter.BuildNodeRecord(planningInput, situation.Table, node, uncleanNodes.Contains(node))),
         };
     }
 
@@ -92,7 +93,8 @@ public static class ClusterDescription
                 .. input.Options,
             ],
             Resources = [.. input.Resources.Select(definition => AddOmittedSettings(definition, configuration))],
-            // The two lists have the same order. Use each ticket as configured, but with the model's id of its resource.
+            // The two lists have the same order. Use each ticket as configured, but with the model's id of its
+            // resource.
             TicketConstraints =
             [
                 .. input.TicketConstraints.Zip(

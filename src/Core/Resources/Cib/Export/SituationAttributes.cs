@@ -30,14 +30,22 @@ internal static class SituationAttributes
         // The members come first, because decoding them creates the situation that the other fields modify.
         (situation => Encode(situation.Members), (situation, bits) =>
             ClusterDescription.CreateIdleSituation(situation.Configuration, DecodeNodes(situation, bits))),
-        (situation => Encode(situation.KnownOff), (situation, bits) => situation with { KnownOff = DecodeNodes(situation, bits) }),
-        (situation => Encode(situation.Seen), (situation, bits) => situation with { Seen = DecodeNodes(situation, bits) }),
-        (situation => Encode(situation.Standby), (situation, bits) => situation with { Standby = DecodeNodes(situation, bits) }),
-        (situation => Encode(situation.Locked), (situation, bits) => situation with { Locked = DecodeNodes(situation, bits) }),
-        (situation => Encode(situation.Unsteady), (situation, bits) => situation with { Unsteady = DecodeNodes(situation, bits) }),
-        (situation => Encode(situation.Flapping), (situation, bits) => situation with { Flapping = DecodeNodes(situation, bits) }),
-        (situation => Encode(situation.Maintenance), (situation, bits) => situation with { Maintenance = DecodeNodes(situation, bits) }),
-        (situation => Encode(situation.Leaving), (situation, bits) => situation with { Leaving = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.KnownOff), (situation, bits) =>
+            situation with { KnownOff = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Seen), (situation, bits) =>
+            situation with { Seen = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Standby), (situation, bits) =>
+            situation with { Standby = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Locked), (situation, bits) =>
+            situation with { Locked = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Unsteady), (situation, bits) =>
+            situation with { Unsteady = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Flapping), (situation, bits) =>
+            situation with { Flapping = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Maintenance), (situation, bits) =>
+            situation with { Maintenance = DecodeNodes(situation, bits) }),
+        (situation => Encode(situation.Leaving), (situation, bits) =>
+            situation with { Leaving = DecodeNodes(situation, bits) }),
         (situation => Encode(situation.MayMigrate), (situation, flag) => situation with { MayMigrate = flag != 0 }),
         (situation => (long)situation.StateFreshness, (situation, number) =>
             situation with { StateFreshness = (StateFreshness)number }),

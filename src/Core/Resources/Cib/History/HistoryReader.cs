@@ -281,7 +281,8 @@ internal sealed class HistoryReader(ClusterState state, InstanceBuilder instance
         var resource = state.Find(record.Id) ?? state.Find(baseId);
         // An orphan that an earlier record has created may have an instance number in its own id.
         if (resource is { IsOrphan: true, Parent: null }) baseId = resource.Id;
-        if (resource is not null && HasOtherAgent(resource, baseId, record)) state.ObsoleteRecords.Add((record.Id, node));
+        if (resource is not null && HasOtherAgent(resource, baseId, record))
+            state.ObsoleteRecords.Add((record.Id, node));
         // The id now names a group or clone that has no primitive with that id.
         if (resource is not null && resource.FindPrimitive(baseId) is null)
             return (null, new OperationReplay(state, resource.Primitives[0], node, record));

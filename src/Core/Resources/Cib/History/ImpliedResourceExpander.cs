@@ -176,7 +176,8 @@ internal sealed class ImpliedResourceExpander
             AddNode(replicaName, NodeKind.Guest);
         }
 
-        return new ResourceDefinition(ResourceKind.Group, replicaName + "-replica") { IsImplied = true, Children = members };
+        return new ResourceDefinition(
+            ResourceKind.Group, replicaName + "-replica") { IsImplied = true, Children = members };
     }
 
     /// <summary>Adds an offset to an IPv4 address. Any other text is returned unchanged.</summary>

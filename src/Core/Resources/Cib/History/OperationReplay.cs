@@ -123,7 +123,8 @@ internal sealed class OperationReplay
 
     /// <summary>Whether a failed monitor or probe has succeeded since, so that the failure no longer counts.</summary>
     private static bool IsSuperseded(OperationRecord failure, IReadOnlyList<OperationRecord> operations) =>
-        HasFailed(failure) && operations.Any(later => later.Task == failure.Task && later.IntervalMs == failure.IntervalMs
+        HasFailed(failure)
+            && operations.Any(later => later.Task == failure.Task && later.IntervalMs == failure.IntervalMs
             && later.Call >= failure.Call && later.ChangedAt > failure.ChangedAt && !HasFailed(later));
 
     private void Apply(OperationRecord operation)

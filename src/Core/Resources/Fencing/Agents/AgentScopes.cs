@@ -113,7 +113,8 @@ internal static class AgentScopes
                 && !switches.Any(device => device.Covers(resource)));
         return unprotectedResource is null
             ? null
-            : $"'{level.Id}' leaves a node its power, and '{unprotectedResource.Id}' requires more; give it a power switch";
+            : $"'{level.Id}' leaves a node its power, and '{unprotectedResource.Id}' requires more; give it a "
+                + $"power switch";
     }
 
     /// <summary>

@@ -82,7 +82,9 @@ public sealed class FenceParameters(FencingDevice device)
             return "the agent would report success without doing anything; remove it";
         if (name.StartsWith(PacemakerPrefix, StringComparison.Ordinal))
             return ExplainIgnoredPacemakerOption(name, value);
-        return IsReadAsSingleOption(name, value) ? null : "the agent would read it as several options; write one short line";
+        return IsReadAsSingleOption(name, value)
+            ? null
+            : "the agent would read it as several options; write one short line";
     }
 
     /// <summary>The entry of the node in <c>pcmk_host_map</c>; null if it has none.</summary>
@@ -152,7 +154,8 @@ public sealed class FenceParameters(FencingDevice device)
         || device.Parameters.Any(each => each.Key == HostArgumentParameter && IsSameName(each.Value, name));
 
     private bool IsFencingAction(string actionName) =>
-        FencingActions.Contains(Normalize(actionName)) || IsCustomAction(actionName, "off") || IsCustomAction(actionName, "reboot");
+        FencingActions.Contains(Normalize(actionName)) || IsCustomAction(actionName, "off")
+            || IsCustomAction(actionName, "reboot");
 
     private bool IsSwitchOnAction(string actionName) =>
         SwitchOnActions.Contains(Normalize(actionName)) || IsCustomAction(actionName, "on");

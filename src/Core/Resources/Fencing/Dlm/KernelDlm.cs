@@ -46,7 +46,9 @@ internal static class KernelDlm
         }
     }
 
-    /// <summary>Whether the device only cuts the node off from its storage or network, and leaves its power on.</summary>
+    /// <summary>
+    /// Whether the device only cuts the node off from its storage or network, and leaves its power on.
+    /// </summary>
     private static bool LeavesNodeRunning(FencingDevice device) =>
         device.LeavesPower || new FenceAgent(device, FenceAbilities.Unknown).IsFabric;
 }

@@ -48,7 +48,9 @@ public sealed record RestartsAwaited(NodeSet Nodes) : Event;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RestartDue : Alarm;
 
-/// <summary>The timeout for a restarting node to rejoin. <c>Life</c> is the incarnation that announced its end.</summary>
+/// <summary>
+/// The timeout for a restarting node to rejoin. <c>Life</c> is the incarnation that announced its end.
+/// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RestartOverdue(NodeId Node, ulong Life) : Alarm;
 

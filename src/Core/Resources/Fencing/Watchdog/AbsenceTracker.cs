@@ -214,7 +214,8 @@ internal sealed class AbsenceTracker(NodeId self, ClusterConfiguration configura
         public bool IsCounting { get; set; }
 
         /// <summary>
-        /// The time for which each member has granted no lease. Valid for this node and the <see cref="ReportingMembers"/>.
+        /// The time for which each member has granted no lease. Valid for this node and the
+        /// <see cref="ReportingMembers"/>.
         /// </summary>
         public TimeSpan[] TimeWithoutLease { get; } = new TimeSpan[NodeSet.Capacity];
 

@@ -50,7 +50,8 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     /// Whether the watchdog was armed with different settings, which the other nodes may still use for their wait.
     /// </summary>
     public bool HaveSettingsChanged =>
-        _lastArmedWatchdog is not null && (_lastArmedWatchdog.Terms, _lastArmedWatchdog.Disk) != (_configuredWatchdog.Terms, _configuredWatchdog.Disk);
+        _lastArmedWatchdog is not null && (_lastArmedWatchdog.Terms,
+            _lastArmedWatchdog.Disk) != (_configuredWatchdog.Terms, _configuredWatchdog.Disk);
 
     /// <summary>Whether this incarnation has opened the device, or has tried to.</summary>
     public bool IsOpen { get; private set; }
@@ -218,6 +219,7 @@ internal sealed class OwnWatchdog(NodeId self, FencingDevice? device)
     {
         var deviceToStop = previous.ToDevice(self);
         _lastCallId--;
-        effects.Ask(new PowerCall(_lastCallId, deviceToStop, self, PowerAction.On, WatchdogTimes.Of(deviceToStop).Fires));
+        effects.Ask(
+            new PowerCall(_lastCallId, deviceToStop, self, PowerAction.On, WatchdogTimes.Of(deviceToStop).Fires));
     }
 }

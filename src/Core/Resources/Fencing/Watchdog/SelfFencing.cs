@@ -387,7 +387,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         Invariant.That(_watchdogConfiguration is not null);
         if (_quorumDecision is not { Quorate: true, View: var view }) return;
         var notYetGranted = view.Nodes - _grantors - _self;
-        if (view.Level >= FeatureLevel.WatchdogLeases) effects.Send(notYetGranted, new LeaseAsked(view.Id, _requestNumber));
+        if (view.Level >= FeatureLevel.WatchdogLeases)
+            effects.Send(notYetGranted, new LeaseAsked(view.Id, _requestNumber));
         OnGranted(_self, effects);
 
         // Repeat the request. If every grant is needed, packet loss would otherwise reset both ends of the lossy link

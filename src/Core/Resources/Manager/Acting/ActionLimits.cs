@@ -67,8 +67,8 @@ internal sealed class ActionLimits(ClusterConfiguration configuration, ResourceT
     }
 
     /// <summary>
-    /// Returns the limit that holds the action back. If the action is a clone notification, <paramref name="notification"/>
-    /// is its content; otherwise it may be null.
+    /// Returns the limit that holds the action back. If the action is a clone notification,
+    /// <paramref name="notification"/> is its content; otherwise it may be null.
     /// </summary>
     /// <returns>The name of the setting; null if the action may begin.</returns>
     public string? FindReachedLimit(in PlannedAction action, PeerNews? notification)

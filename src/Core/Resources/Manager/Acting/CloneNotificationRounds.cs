@@ -144,7 +144,8 @@ internal sealed class CloneNotificationRounds(ManagerView view, MemberReports re
             // A round is abandoned if its action has left the plan before it began. But the plan also omits an action
             // that merely waits, for example for the notifications of a related clone. That round is kept, or the two
             // clones would cancel each other's rounds forever (scenario two-related-clones-are-notified-at-once).
-            var isAbandoned = !round.HasBegun && !IsPlanned(resource, round, planned) && !IsActionDelayed(resource, plan);
+            var isAbandoned =
+                !round.HasBegun && !IsPlanned(resource, round, planned) && !IsActionDelayed(resource, plan);
             if (round.HasEnded || isAbandoned)
             {
                 _rounds[resource] = null;

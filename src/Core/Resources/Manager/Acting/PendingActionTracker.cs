@@ -153,7 +153,8 @@ internal sealed class PendingActionTracker
         _pending[slot] = pending with { Copies = pending.Copies + 1 };
         var resourceId = _view.Configuration.Resources[slot / _nodeCount].Id;
         var request = new RunAction(
-            _view.Current.Id, pending.ActionId, resourceId, pending.Action, pending.News, pending.Peer, _view.SettingsHash);
+            _view.Current.Id, pending.ActionId, resourceId, pending.Action, pending.News, pending.Peer,
+            _view.SettingsHash);
         effects.Send(pending.Node, request, _view.Configuration.Timing.Token);
     }
 

@@ -35,7 +35,8 @@ internal sealed class ReprobeTracker(ManagerView view)
     /// <summary>
     /// Whether an operator may have started the group by hand, so that a report of it as stopped may be wrong.
     /// </summary>
-    public bool MayBeStartedByHand(ResourceGroup group) => !RecordedMaintenanceNodes.IsEmpty || _unmanagedGroups.Contains(group.Id);
+    public bool MayBeStartedByHand(ResourceGroup group) =>
+        !RecordedMaintenanceNodes.IsEmpty || _unmanagedGroups.Contains(group.Id);
 
     /// <summary>Clears the state. In a new view, the members' reports show what each leaves unmanaged.</summary>
     public void Clear()
@@ -63,7 +64,8 @@ internal sealed class ReprobeTracker(ManagerView view)
     {
         if (ReferenceEquals(state, _stateOfCurrentRound)) return;
         RecordUnmanaged(state);
-        var hasMaintenanceEnded = !state.Maintenance.Contains(RecordedMaintenanceNodes); // Some recorded node is no longer in it.
+        // Some recorded node is no longer in it.
+        var hasMaintenanceEnded = !state.Maintenance.Contains(RecordedMaintenanceNodes);
         var isManagedAgain = hasMaintenanceEnded
             || view.Configuration.Groups.Any(each => _unmanagedGroups.Contains(each.Id) && state.IsManaged(each));
         _stateOfCurrentRound = state;
@@ -109,7 +111,8 @@ internal sealed class ReprobeTracker(ManagerView view)
         if (!IsInProgress) return isManaged;
         // True if every recorded node is still under maintenance. If the state is unknown, that is certain only when
         // no node was recorded.
-        var hasNoMaintenanceEnded = _stateOfCurrentRound?.Maintenance.Contains(RecordedMaintenanceNodes) ?? RecordedMaintenanceNodes.IsEmpty;
+        var hasNoMaintenanceEnded =
+            _stateOfCurrentRound?.Maintenance.Contains(RecordedMaintenanceNodes) ?? RecordedMaintenanceNodes.IsEmpty;
         return [.. view.Configuration.Groups
             .Select(group => hasNoMaintenanceEnded && isManaged[group.Index] && !_unmanagedGroups.Contains(group.Id))];
     }

@@ -52,7 +52,8 @@ internal sealed class DecisionLog(ManagerView view)
     }
 
     /// <summary>Whether the log holds this version of the state, and no later leader can undo it.</summary>
-    public bool IsCommitted(OperatorState state) => IsCaughtUp && _lastLogReport.IsAgreed && State?.Version == state.Version;
+    public bool IsCommitted(OperatorState state) =>
+        IsCaughtUp && _lastLogReport.IsAgreed && State?.Version == state.Version;
 
     public void OnLogged(DecisionsLogged logged)
     {
@@ -132,7 +133,8 @@ internal sealed class DecisionLog(ManagerView view)
             .Select(each => new StateAction(StateActionKind.Remove, each.First.Key));
         // The order is: group writes, group removals, the head, the regroupings. A crash may cut the log after any
         // command, so a renamed group's new entry must be written before its old one is removed.
-        var allActions = changedEntries.SkipLast(1).Concat(removals).Concat(changedEntries.TakeLast(1)).Concat(appliedRegroupings);
+        var allActions =
+            changedEntries.SkipLast(1).Concat(removals).Concat(changedEntries.TakeLast(1)).Concat(appliedRegroupings);
         foreach (var actions in allActions.Chunk(MaxEntriesPerCommand))
             effects.Raise(new ComponentCommand(StateCommand.Of(actions)) { OnlyIn = view.Id });
     }

@@ -349,7 +349,8 @@ internal sealed class OperatorCommandForwarder(ManagerView view, OperatorDecisio
         // The id of the preceding unconfirmed command, which the coordinator must accept first.
         var precedingId =
             _waiting.FindLast(each => each.Id < waiting.Id && !each.IsConfirmed && !each.IsLeave)?.Id ?? 0;
-        var timeoutSeconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
+        var timeoutSeconds =
+            Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
         var mayBeVetoed = waiting.IsLeave && !command.IsForced;
         var leaveSeconds = waiting.IsLeave ? timeoutSeconds : 0;
         // When resending in a later view, name the key that was the newest at the first send. The cluster evicts keys

@@ -144,7 +144,8 @@ internal sealed class OperatorDecisions
     public void OnLogged(DecisionsLogged logged, Effects effects)
     {
         _log.OnLogged(logged);
-        Invariant.That(!_hasDecidedInThisView || !StoredState.IsNewerThan(State)); // Else the next write would undo a decision.
+        // Else the next write would undo a decision.
+        Invariant.That(!_hasDecidedInThisView || !StoredState.IsNewerThan(State));
         Invariant.That(!IsRemote || logged.IsAgreed); // No leader could undo a remote node's record.
         if (IsRemote && StoredState != _recordedState) WriteRecord(StoredState, effects);
         // A member acknowledges a stored state to the head only if that state makes something unmanaged.
@@ -152,7 +153,8 @@ internal sealed class OperatorDecisions
             effects.Send(view.Coordinator, new OperatorStateKept(view.Id, StoredState.Epoch, StoredState.Change));
         // Keep the current state if this node has decided it. A received state is kept only while it is newer than the
         // stored one, and the log may still lack it.
-        _isAheadOfLog = _hasDecidedInThisView || (_isAheadOfLog && !IsLogAuthoritative && State.IsNewerThan(StoredState));
+        _isAheadOfLog =
+            _hasDecidedInThisView || (_isAheadOfLog && !IsLogAuthoritative && State.IsNewerThan(StoredState));
         SetState(_isAheadOfLog ? State : StoredState, effects);
     }
 

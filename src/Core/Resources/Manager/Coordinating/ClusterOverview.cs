@@ -134,7 +134,8 @@ internal sealed class ClusterOverview(ManagerView view, Coordinator coordinator)
     public string ExplainNotRunning(ResourceGroup group)
     {
         var obstacle = GetObstacle(group);
-        if (obstacle.Kind == ObstacleKind.WaitsForAction && ExplainThrottling(group) is { } explanation) return explanation;
+        if (obstacle.Kind == ObstacleKind.WaitsForAction && ExplainThrottling(group) is { } explanation)
+            return explanation;
         return obstacle.Kind == ObstacleKind.NoNodeMayRunIt
             ? Plan.Explanations.ExplainNoNode(group)
             : obstacle.Describe(view.Configuration);

@@ -464,7 +464,8 @@ internal sealed class Coordinator
         DeadtimeOver = FencingGrace.IsDeadtimeOver, IsRegrouping = FencingGrace.IsRegrouping,
         // Emptied holds the nodes that are in standby or locked.
         Standby = _decisions.State.Emptied | DrainingNodes, Locked = _decisions.State.Locked,
-        Maintenance = _decisions.State.Maintenance | (Reprobes.IsInProgress ? Reprobes.RecordedMaintenanceNodes : NodeSet.Empty),
+        Maintenance =
+            _decisions.State.Maintenance | (Reprobes.IsInProgress ? Reprobes.RecordedMaintenanceNodes : NodeSet.Empty),
         IsManaged = Reprobes.ExcludeAwaitingProbes(_decisions.IsManaged),
         Leaving = reports.Leaving, IsShuttingDown = reports.IsShuttingDown,
         IsWanted = _decisions.ShouldRun, EnabledMemberCounts = _decisions.EnabledMembers,

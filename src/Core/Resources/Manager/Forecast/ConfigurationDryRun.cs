@@ -48,7 +48,8 @@ internal sealed class ConfigurationDryRun(
         // 2. Stop what depends on the deleted resources. This also marks those stops as done in the settled table.
         var userStops = StopUsersOfDeleted(currentRun.After);
         // 3. Convert the settled state to the next configuration, and let the cluster settle again.
-        var nextSituation = BuildNextSituation(ConvertTable(settled, toStop)) with { Orphans = currentRun.After.Orphans };
+        var nextSituation =
+            BuildNextSituation(ConvertTable(settled, toStop)) with { Orphans = currentRun.After.Orphans };
         var nextRun = DryRun.SimulateSituation(nextSituation, KeepsQuorum());
         PlannedAction[] stops = [.. currentRun.Actions, .. userStops, .. GetStopsOfDeleted(settled)];
         return new ForeseenChange(stops, nextRun.Actions) { Run = nextRun };
@@ -170,7 +171,8 @@ internal sealed class ConfigurationDryRun(
             if (resource.HasSameDefinition(previous)) return status;
             var needsRestart = status.State.IsRunning() && toStop.Contains(previous.Id)
                 && GetManagedNodes(previous).Contains(node);
-            return ResourceStatus.Unknown with { State = status.State, Demands = needsRestart ? OnFail.Restart : default };
+            return ResourceStatus.Unknown with { State = status.State,
+                Demands = needsRestart ? OnFail.Restart : default };
         }
     }
 

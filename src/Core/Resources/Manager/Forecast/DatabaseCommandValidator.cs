@@ -89,7 +89,8 @@ internal sealed class DatabaseCommandValidator(
         // An open procedure blocks another one, unless data is stranded, which an undo must be able to repair.
         if (Record.Procedure is { IsOpen: true, IsCheckOnly: false } openProcedure && copies.StrandedDataPlace is null)
         {
-            if (IsSameGoal(requested, openProcedure.Goal) && !order.IsCheckOnly) return ContinueProcedure(openProcedure);
+            if (IsSameGoal(requested, openProcedure.Goal) && !order.IsCheckOnly)
+                return ContinueProcedure(openProcedure);
             // A procedure that only waits for its standbys may be replaced, and an upgrade may be replaced by its undo.
             var isReplaceable = openProcedure.Stage == DatabaseStage.Following
                 || (requested.Task == DatabaseTask.Undo && IsUndoable(openProcedure));
@@ -110,7 +111,8 @@ internal sealed class DatabaseCommandValidator(
     }
 
     /// <summary>Whether the goals are equal. A path that the request leaves empty matches any.</summary>
-    private static bool IsSameGoal(DatabaseGoal requested, DatabaseGoal openProcedure) => requested.Task == openProcedure.Task
+    private static bool IsSameGoal(DatabaseGoal requested, DatabaseGoal openProcedure) =>
+        requested.Task == openProcedure.Task
         && requested.Time == openProcedure.Time && requested.Target == openProcedure.Target
         && (requested.Place is not { } place || MergePlaces(place, openProcedure.Place) == openProcedure.Place);
 
@@ -120,7 +122,8 @@ internal sealed class DatabaseCommandValidator(
         ValueOrFallback(requested.Data, fallback?.Data),
         ValueOrFallback(requested.Config, fallback?.Config), ValueOrFallback(requested.Wal, fallback?.Wal));
 
-    private static string ValueOrFallback(string requestedValue, string? fallback) => requestedValue != "" ? requestedValue : fallback ?? "";
+    private static string ValueOrFallback(string requestedValue, string? fallback) =>
+        requestedValue != "" ? requestedValue : fallback ?? "";
 
     /// <summary>Whether this is an unfinished upgrade that is past its checks, so that an undo applies.</summary>
     private static bool IsUndoable(DatabaseProcedure procedure) =>
@@ -151,7 +154,9 @@ internal sealed class DatabaseCommandValidator(
 
     /// <summary>Continues the open procedure. A failed upgrade is retried.</summary>
     private DatabaseCommandResult ContinueProcedure(DatabaseProcedure openProcedure) => new(
-        openProcedure.Failure == "" ? null : Record with { Procedure = openProcedure with { Id = order.Id, Failure = "" } },
+        openProcedure.Failure == ""
+            ? null
+            : Record with { Procedure = openProcedure with { Id = order.Id, Failure = "" } },
         [HarmlessStep($"go on with the {copies.Procedure?.Name}")]);
 
     /// <summary>
@@ -226,7 +231,8 @@ internal sealed class DatabaseCommandValidator(
     private bool NeedsUndo(DatabaseProcedure openProcedure) => openProcedure.Goal switch
     {
         // An upgrade holds elections back, or has already set the new version's parameters.
-        { Task: DatabaseTask.Upgrade, Place: { } place } => openProcedure.HoldsElections || copies.IsConfiguredFor(place),
+        { Task: DatabaseTask.Upgrade, Place: { } place } =>
+            openProcedure.HoldsElections || copies.IsConfiguredFor(place),
         // An undo has no previous data on record, or has set the old version's parameters without recording the ones
         // to which a cancellation could return (Successor).
         { Task: DatabaseTask.Undo, Place: { } place } =>
@@ -350,17 +356,20 @@ internal sealed class DatabaseCommandValidator(
 
     private DatabaseCommandResult PlanUpgrade(DatabaseGoal requested)
     {
-        if (requested.Place is not { } requestedPlace) return DatabaseCommandResult.Refused("an upgrade needs a version");
+        if (requested.Place is not { } requestedPlace)
+            return DatabaseCommandResult.Refused("an upgrade needs a version");
         if (Primary is not { } primary) return RefuseWithStatusHint("it has no primary; enable it if it is disabled");
         var oldPlace = ServerPlace.FromParameters(
             copies.GetReportedCopy(primary).Version, DatabaseSettings.CreateParameterLookup(_resource));
         if (requestedPlace.Version == oldPlace.Version) return new(Next: null, Consequences: []);
         if (requestedPlace.Version < oldPlace.Version)
-            return DatabaseCommandResult.Refused($"it runs version {oldPlace.Version}, and only 'undo-upgrade' leads back");
+            return DatabaseCommandResult.Refused(
+                $"it runs version {oldPlace.Version}, and only 'undo-upgrade' leads back");
         var newPlace = MergePlaces(requestedPlace, oldPlace);
         // Both versions may share the configuration directory, but no other path. Each parameter has the form
         // "key=value", and an empty value is no path.
-        var sharedParameters = newPlace.Parameters.Intersect(oldPlace.Parameters).Select(parameter => parameter.Split('=', 2));
+        var sharedParameters =
+            newPlace.Parameters.Intersect(oldPlace.Parameters).Select(parameter => parameter.Split('=', 2));
         var sharedPath = sharedParameters.FirstOrDefault(keyAndValue => keyAndValue is [not "config", not ""]);
         if (sharedPath is [var key, _])
             return DatabaseCommandResult.Refused($"the old version keeps its '{key}' for the way back; add {key}=PATH");
@@ -388,12 +397,15 @@ internal sealed class DatabaseCommandValidator(
     private DatabaseCommandResult PlanUndoUpgrade()
     {
         // The version and paths of the data from before an unfinished upgrade; null if there is no such upgrade.
-        var placeBeforeUnfinishedUpgrade = Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.StrandedDataPlace;
-        if (placeBeforeUnfinishedUpgrade is null && Record.Former is { } previous) return PlanUndoFinishedUpgrade(previous);
+        var placeBeforeUnfinishedUpgrade =
+            Record.Procedure is { } last && IsUndoable(last) ? last.From : copies.StrandedDataPlace;
+        if (placeBeforeUnfinishedUpgrade is null && Record.Former is { } previous)
+            return PlanUndoFinishedUpgrade(previous);
         // An unfinished upgrade has no new data, so no write is at stake, and nothing may block the undo.
         if (placeBeforeUnfinishedUpgrade is not null)
             return BeginProcedure(
-                CreateUndoProcedure(placeBeforeUnfinishedUpgrade, Record.Primary?.Node ?? default), [DescribeRestart(placeBeforeUnfinishedUpgrade)]);
+                CreateUndoProcedure(placeBeforeUnfinishedUpgrade, Record.Primary?.Node ?? default),
+                [DescribeRestart(placeBeforeUnfinishedUpgrade)]);
         return Record.Procedure is { Goal.Task: DatabaseTask.Undo, Stage: DatabaseStage.Done }
             ? new(Next: null, Consequences: [])
             : DatabaseCommandResult.Refused("the cluster knows of no upgrade");

@@ -116,7 +116,8 @@ internal sealed class ForcedPromotion(ClusterConfiguration cluster, DatabaseCopi
         var newestPosition = newestReport.Copy.Position;
         var unfetchedText = $"that {name} cannot fetch from a running copy";
         if (FindCommonWalEnd(candidate, newestReport.Copy) is not { } fork)
-            return $"lose all writes {unfetchedText} ({NameOf(newestReport.Node)} is on timeline {newestPosition.Timeline}, "
+            return $"lose all writes {unfetchedText} ({NameOf(newestReport.Node)} is on timeline "
+                + $"{newestPosition.Timeline}, "
                 + "and no report shows where their histories fork)";
 
         // Before its promotion the candidate fetches WAL from the running copies whose history continues its own (the

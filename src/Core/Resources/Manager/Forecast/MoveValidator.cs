@@ -55,7 +55,8 @@ internal static class MoveValidator
         if (banReasons != "") return banReasons;
         var stuckMember = group.Members.FirstOrDefault(member => !GetNodesWithFailedStop(member).IsEmpty);
         if (stuckMember is not null && !isClone)
-            return $"the stop of {stuckMember.Id} on {cluster.NameOf(GetNodesWithFailedStop(stuckMember).Lowest)} has failed; see "
+            return $"the stop of {stuckMember.Id} on {cluster.NameOf(GetNodesWithFailedStop(stuckMember).Lowest)} "
+                + $"has failed; see "
                 + $"'ocf why {groupId}'";
         var destination = isAway ? "another node" : cluster.NameOf(node);
         return $"it cannot {(group.IsPromotable && !isAway ? "be promoted" : "start")} on {destination}; see 'ocf "

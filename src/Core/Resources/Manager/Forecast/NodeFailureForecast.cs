@@ -95,7 +95,8 @@ internal sealed class NodeFailureForecast(
                 remedy =
                     remedy.Replace(Diagnosis.ServicePlaceholder, sameDiagnosis.First().Id, StringComparison.Ordinal);
             yield return new Outage(
-                cause, reason, remedy, sameDiagnosis.Count(), [.. from loss in namedLosses where loss.IsDown select loss.Id],
+                cause, reason, remedy, sameDiagnosis.Count(),
+                [.. from loss in namedLosses where loss.IsDown select loss.Id],
                 [.. from loss in namedLosses where !loss.IsDown select loss.Id]);
         }
 

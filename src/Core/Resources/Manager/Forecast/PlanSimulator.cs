@@ -39,7 +39,8 @@ internal static class PlanSimulator
         {
             // A cleanup or refresh also releases the placement lock of the resource's group.
             Locks =
-                clearsFailures ? [.. situation.Locks.Where(placementLock => !groups[placementLock.Group].Has(subject))] : situation.Locks,
+                clearsFailures ? [.. situation.Locks
+                    .Where(placementLock => !groups[placementLock.Group].Has(subject))] : situation.Locks,
             FailedBefore = bans,
         };
     }
@@ -154,7 +155,8 @@ internal static class PlanSimulator
     /// Assumes a promotion score for an instance that was started or demoted, since only its agent knows the real one.
     /// It gets the score of the weakest promotable instance. A negative score, which is a refusal, is kept.
     /// </summary>
-    private static void AssumePromotionScore(ClusterConfiguration configuration, int?[,] scores, PlannedAction completedAction)
+    private static void AssumePromotionScore(
+        ClusterConfiguration configuration, int?[,] scores, PlannedAction completedAction)
     {
         var resource = configuration.Resources[completedAction.Resource];
         var nodeIndex = completedAction.Node.Index;

@@ -90,7 +90,8 @@ internal sealed class SwitchoverValidator(
 
     /// <summary>Returns the loss of the logical replication slots that the node lacks; empty if it has all.</summary>
     public IEnumerable<Consequence> GetSlotLoss(NodeId node) => Copies?.State.GetMissingSlots(node) is [_, ..] lostSlots
-        ? [new Consequence("data", $"lose {DatabaseCopyFormatter.FormatSlots(lostSlots)}, whose consumers then miss changes",
+        ? [new Consequence(
+            "data", $"lose {DatabaseCopyFormatter.FormatSlots(lostSlots)}, whose consumers then miss changes",
             IsHarmful: true)]
         : [];
 

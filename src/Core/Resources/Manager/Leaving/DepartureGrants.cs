@@ -193,7 +193,8 @@ internal sealed class DepartureGrants(
     private bool? MustWaitForReturn(NodeId node, NodeSet remaining, Effects effects)
     {
         var returning = Returning.Nodes;
-        var staying = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _warnedOfQuorumEnd - returning;
+        var staying =
+            (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _warnedOfQuorumEnd - returning;
         if (returning.IsEmpty || staying.IsEmpty) return null;
         var quorumDependsOnReturn = !HasQuorum(staying) && HasQuorum(staying | returning);
         if (!quorumDependsOnReturn) return null;

@@ -45,7 +45,8 @@ internal sealed class LockedNodeEvictor(ManagerView view, OperatorDecisions deci
     {
         Invariant.That(reports.AreComplete && PendingNodes.Contains(node));
         var remaining = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _askedToLeave - node;
-        if (!view.Quorum.WouldHaveQuorum(view.Configuration, remaining) || !decisions.TryEnsureCommitted(effects)) return;
+        if (!view.Quorum.WouldHaveQuorum(view.Configuration, remaining) || !decisions.TryEnsureCommitted(effects))
+            return;
         if (_rollCallReplies is not { } replied)
         {
             _rollCallReplies = NodeSet.Empty;

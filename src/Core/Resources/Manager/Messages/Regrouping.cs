@@ -68,7 +68,8 @@ internal sealed partial record Regrouping(
             from member in previousGroup.Members
             let id = renamed.GetValueOrDefault(member.Id, member.Id)
             where next.FindResource(id) >= 0
-            select (OldGroup: previousGroup.Id, OldId: member.Id, NewId: id, NewGroup: next.Groups[next.FindGroupWith(id)].Id);
+            select (OldGroup: previousGroup.Id, OldId: member.Id, NewId: id,
+                NewGroup: next.Groups[next.FindGroupWith(id)].Id);
         var heirs = new List<Heir>();
         foreach (var movesIntoGroup in moves.GroupBy(each => each.NewGroup))
         {

@@ -79,7 +79,8 @@ internal sealed class ClockComparison(ManagerView view)
             case ClockReadDue due when due.View == view.Id:
                 OnClockRead(due, effects);
                 break;
-            case ClockReport report when view.IsReportToThisHead(input.From, report.View) && report.Round == _round.Number:
+            case ClockReport report
+                when view.IsReportToThisHead(input.From, report.View) && report.Round == _round.Number:
                 if (input.Now - _round.At <= MaxRoundTrip) RecordOffset(input.From, report.Date - _round.Date, effects);
                 break;
         }

@@ -12,7 +12,9 @@ namespace Ocf.Resources;
 /// <see cref="ServerPlace"/> is a major version with the paths of its programs and data. The record's <c>Former</c> is
 /// saved from before the last upgrade, and is not null while that upgrade can be undone.
 /// </remarks>
-/// <param name="getInstanceState">Returns the state of the instance on a member; unknown if the member has not reported.</param>
+/// <param name="getInstanceState">
+/// Returns the state of the instance on a member; unknown if the member has not reported.
+/// </param>
 /// <param name="isCurrent">
 /// Whether this node's state is up to date. If not, another primary may have been elected, so no standby counts as
 /// streaming.
@@ -48,8 +50,11 @@ internal sealed class DatabaseCopies(
         {
             if (state.Record.Procedure is not { } procedure) return null;
             return new(
-                procedure.Id, procedure.Goal, procedure.Stage, AwaitedNodes.Select(cluster.NameOf), procedure.IsCheckOnly, procedure.Failure,
-                state.Record.Restored is { } restored && restored.Procedure.Id == procedure.Id ? restored.Result : null);
+                procedure.Id, procedure.Goal, procedure.Stage, AwaitedNodes.Select(cluster.NameOf),
+                procedure.IsCheckOnly, procedure.Failure,
+                state.Record.Restored is { } restored && restored.Procedure.Id == procedure.Id
+                    ? restored.Result
+                    : null);
         }
     }
 
@@ -71,7 +76,8 @@ internal sealed class DatabaseCopies(
     public ServerPlace? StrandedDataPlace => state.Record switch
     {
         // An upgrade has failed, so the data is still where it was before.
-        { Former: null, Procedure: { Stage: DatabaseStage.Failed, From: { } originalPlace } } => PlaceIfNewerVersionRuns(originalPlace),
+        { Former: null, Procedure: { Stage: DatabaseStage.Failed, From: { } originalPlace } } =>
+            PlaceIfNewerVersionRuns(originalPlace),
         // An undo has reached the stage Following, Done or Failed, and no upgrade is left to undo, so the data is at
         // the undo's destination.
         {
@@ -100,7 +106,8 @@ internal sealed class DatabaseCopies(
             ? Create(resource, situation, node => situation.Table[node, resource.Index].State)
             : null;
 
-    public static DatabaseCopies Create(Resource resource, Situation situation, Func<NodeId, ResourceState> getInstanceState) =>
+    public static DatabaseCopies Create(
+        Resource resource, Situation situation, Func<NodeId, ResourceState> getInstanceState) =>
         new(
             situation.Configuration, resource, situation.Databases?[resource.Index] ?? DatabaseState.CreateEmpty(0),
             situation.Members, getInstanceState,
@@ -161,19 +168,20 @@ internal sealed class DatabaseCopies(
     private ServerPlace? PlaceIfNewerVersionRuns(ServerPlace place) =>
         RunningNodes.Where(node => GetReportedCopy(node).Version > place.Version).IsEmpty ? null : place;
 
-    private CopyPhase GetPhase(NodeId node) => !members.Contains(node) ? CopyPhase.Offline : getInstanceState(node) switch
-    {
-        // The agent's report says that the server is down, but the instance still counts as promoted. That happens
-        // under maintenance, where no monitor runs.
-        ResourceState.Promoted when state.ReportOf(node) is { Copy.Server: ServerState.Down } => CopyPhase.Stopped,
-        ResourceState.Promoted => CopyPhase.Running,
-        ResourceState.Starting => CopyPhase.Starting,
-        // The node has not reported the instance yet, so trust the agents' reports on who is the primary.
-        ResourceState.Unknown when state.ServingPrimary?.Node == node => CopyPhase.Running,
-        ResourceState.Started or ResourceState.Promoting or ResourceState.Demoting or ResourceState.Unknown =>
-            GetStandbyPhase(node, GetReportedCopy(node)),
-        _ => CopyPhase.Stopped,
-    };
+    private CopyPhase GetPhase(NodeId node) =>
+        !members.Contains(node) ? CopyPhase.Offline : getInstanceState(node) switch
+        {
+            // The agent's report says that the server is down, but the instance still counts as promoted. That happens
+            // under maintenance, where no monitor runs.
+            ResourceState.Promoted when state.ReportOf(node) is { Copy.Server: ServerState.Down } => CopyPhase.Stopped,
+            ResourceState.Promoted => CopyPhase.Running,
+            ResourceState.Starting => CopyPhase.Starting,
+            // The node has not reported the instance yet, so trust the agents' reports on who is the primary.
+            ResourceState.Unknown when state.ServingPrimary?.Node == node => CopyPhase.Running,
+            ResourceState.Started or ResourceState.Promoting or ResourceState.Demoting or ResourceState.Unknown =>
+                GetStandbyPhase(node, GetReportedCopy(node)),
+            _ => CopyPhase.Stopped,
+        };
 
     /// <summary>
     /// Returns a standby's phase; the first matching arm wins. Either end of a stream may be the first to notice that

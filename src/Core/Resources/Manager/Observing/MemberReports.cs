@@ -105,11 +105,13 @@ internal sealed class MemberReports(ManagerView view)
     /// Begins to revoke the actions up to that id. Any member that has reported its resources may have been sent one,
     /// so its further reports are ignored until it has confirmed the revocation.
     /// </summary>
-    public void BeginRevocation(long lastActionId) => _pendingRevocation = (_pendingRevocation.Nodes | _nodesWithResourceReport, lastActionId);
+    public void BeginRevocation(long lastActionId) =>
+        _pendingRevocation = (_pendingRevocation.Nodes | _nodesWithResourceReport, lastActionId);
 
     public void OnRevoked(NodeId from, ActionsRevoked revoked)
     {
-        if (view.IsReportToThisHead(from, revoked.View) && revoked.UpTo >= _pendingRevocation.UpTo) _pendingRevocation.Nodes -= from;
+        if (view.IsReportToThisHead(from, revoked.View) && revoked.UpTo >= _pendingRevocation.UpTo)
+            _pendingRevocation.Nodes -= from;
     }
 
     /// <summary>Whether this part of a report follows the previous part, and may be accepted.</summary>

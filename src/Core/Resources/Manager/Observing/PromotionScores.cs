@@ -115,7 +115,8 @@ internal sealed class PromotionScores(ClusterConfiguration configuration)
         // PromotedResource is the resource that a score attribute is for. The name of a data status has none.
         var isScore = name.PromotedResource == id;
         if (!isScore) attributes.Status = value;
-        else if (name.Scope == AttributeName.Transient) attributes.Transient = value is null ? null : Score.Parse(value);
+        else if (name.Scope == AttributeName.Transient)
+            attributes.Transient = value is null ? null : Score.Parse(value);
         else attributes.Permanent = value is null ? null : Score.Parse(value);
         // A score affects only its own node. A data status may also affect the nodes without a status (see IsOutdated).
         foreach (var each in isScore ? NodeSet.Of(node) : configuration.AllNodes)

@@ -61,7 +61,8 @@ internal sealed class ReportedOrphans
     public void ForgetSentStops()
     {
         // Applying the last status again creates a new Orphan, whose IsOrdered is false.
-        foreach (var orphan in All.Where(each => each.IsActionSent).ToArray()) ApplyStatuses(orphan.Node, [orphan.Status]);
+        foreach (var orphan in All.Where(each => each.IsActionSent).ToArray())
+            ApplyStatuses(orphan.Node, [orphan.Status]);
     }
 
     /// <summary>Records the statuses that a node has reported. An orphan that has stopped is removed.</summary>

@@ -129,7 +129,8 @@ internal sealed class MandatoryOrders
             IsLocal = isInterleaved || isColocated,
             MinInstances = providerClone is null ? 1 : Math.Clamp(providerClone.Min, 1, Math.Max(1, providerClone.Max)),
             HasSoleProvider = providerClone is null,
-            RestartsWithAnyInstance = providerClone is not null && userGroup.CloneOptions is not null && order.RequireAll,
+            RestartsWithAnyInstance =
+                providerClone is not null && userGroup.CloneOptions is not null && order.RequireAll,
         };
     }
 

@@ -61,7 +61,8 @@ internal readonly struct DynamicScoreBuilder(
         if (!situation.IsStale || !model.GetStalePolicy(situation).NeedsCurrentState(group)) return;
         var table = situation.Table;
         var firstResource = group.Members[0].Index;
-        var nodesWhereInactive = table.In(firstResource, ResourceState.Stopped) | table.In(firstResource, ResourceState.Starting);
+        var nodesWhereInactive =
+            table.In(firstResource, ResourceState.Stopped) | table.In(firstResource, ResourceState.Starting);
         AddScores(group, situation.Members & nodesWhereInactive, Score.MinusInfinity, ReasonKind.StaleState);
         AddScores(group, situation.Members - nodesWhereInactive, Score.Infinity, ReasonKind.StaleState);
     }

@@ -76,7 +76,8 @@ internal sealed class InitialStateBuilder
         if (copy.State == CopyState.Unknown) return;
         if (instance.EnclosingClone is { Clone.IsUnique: false } clone)
             instance =
-                _instanceBuilder.MatchAnonymousInstance(clone, instance.Definition.Id, node, copy.State != CopyState.Stopped)
+                _instanceBuilder.MatchAnonymousInstance(
+                    clone, instance.Definition.Id, node, copy.State != CopyState.Stopped)
                     ?? instance;
         instance.IsKnownOn[node.Index] = true;
         if (copy.State == CopyState.Leftover) instance.LeftoverNodes = [.. instance.LeftoverNodes, node];

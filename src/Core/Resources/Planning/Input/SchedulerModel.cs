@@ -241,7 +241,8 @@ internal sealed class SchedulerModel
         if (order.Sets is not [var alternatives, var followerSet]) return [order];
         Invariant.That(!alternatives.RequireAll && alternatives.Action == order.FirstAction);
         var reverseOrders = alternatives.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
-            Id: "", then, OrderConstraint.Inverse(order.ThenAction), GetSchedulerName(configuration, id, isAboutPromotedRole),
+            Id: "", then, OrderConstraint.Inverse(order.ThenAction),
+            GetSchedulerName(configuration, id, isAboutPromotedRole),
             OrderConstraint.Inverse(order.FirstAction),
             OrderKind.Optional,
             Symmetrical: false,
@@ -271,7 +272,8 @@ internal sealed class SchedulerModel
     /// <param name="isAboutPromotedRole">
     /// The constraint is about a role, which any instance of a unique clone may have, so the whole clone is named.
     /// </param>
-    private static string GetSchedulerName(ClusterConfiguration configuration, string id, bool isAboutPromotedRole = false)
+    private static string GetSchedulerName(
+        ClusterConfiguration configuration, string id, bool isAboutPromotedRole = false)
     {
         if (isAboutPromotedRole && PromotableUniqueClones.FindCloneId(configuration, id) is { } cloneId) return cloneId;
         var groupIndex = configuration.FindGroup(id);

@@ -268,9 +268,12 @@ internal sealed class ColocationScores(ClusterState state)
     /// </summary>
     /// <param name="sign">-1 after an odd number of negative colocations in the chain, otherwise 1.</param>
     /// <param name="enteredGroup">The group that the chain has last entered, whose own dependents are skipped.</param>
-    /// <param name="reasonRecipient">The resource on which the reasons for negative scores are recorded, if any.</param>
+    /// <param name="reasonRecipient">
+    /// The resource on which the reasons for negative scores are recorded, if any.
+    /// </param>
     private void MergeDependent(
-        Colocation colocation, int[] scores, int sign, int depth, Instance? enteredGroup = null, Instance? reasonRecipient = null)
+        Colocation colocation, int[] scores, int sign, int depth, Instance? enteredGroup = null,
+        Instance? reasonRecipient = null)
     {
         Invariant.That(sign is 1 or -1);
         var dependent = GetFirstMember(colocation.Dependent);
@@ -283,17 +286,20 @@ internal sealed class ColocationScores(ClusterState state)
         if (ShouldDropPreference(scores, merged)) return;
         dependent.IsMergingScores = true;
         merged.CopyTo(scores, 0);
-        reasonRecipient?.UpdateBanReasons(colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
+        reasonRecipient?.UpdateBanReasons(
+            colocation.Score < 0 ? new(ReasonKind.LeftToRival, colocation.Id) : colocation.Reason);
         // If the dependent is a group, its first member stands for it here. The dependents of the group as a whole are
         // merged when the group is placed, and not here. So remember a group of several members, in order to skip them.
-        if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) enteredGroup = colocation.Dependent;
+        if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1)
+            enteredGroup = colocation.Dependent;
         var isInEnteredGroup = enteredGroup is not null && dependent.Parent == enteredGroup;
         var nestedColocations = dependent.IsPrimitive && !isInEnteredGroup
             ? GetDependentColocations(dependent)
             : dependent.DependentColocations;
         foreach (var nested in nestedColocations)
             if (HasInfluence(nested, dependent))
-                MergeDependent(nested, scores, colocation.Score < 0 ? -sign : sign, depth + 1, enteredGroup, reasonRecipient);
+                MergeDependent(
+                    nested, scores, colocation.Score < 0 ? -sign : sign, depth + 1, enteredGroup, reasonRecipient);
         dependent.IsMergingScores = false;
     }
 

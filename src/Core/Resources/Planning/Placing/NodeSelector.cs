@@ -47,7 +47,8 @@ internal sealed class NodeSelector(ClusterState state)
         // Leave out the nodes whose free capacity is reserved for resources that already run there.
         var nodesWithRoom = _candidates.FindAll(node => reservations?.WouldDisplace(instance, node) != true);
         nodesWithRoom = Utilization.SelectNodes(instance, nodesWithRoom, state.HasQuirk(Quirk.CompanionsAreTransitive));
-        foreach (var node in _candidates.Except(nodesWithRoom)) instance.RecordBanReason(node, new(ReasonKind.Capacity));
+        foreach (var node in _candidates.Except(nodesWithRoom))
+            instance.RecordBanReason(node, new(ReasonKind.Capacity));
         return nodesWithRoom;
     }
 

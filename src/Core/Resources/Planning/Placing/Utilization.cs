@@ -12,8 +12,9 @@ internal static class Utilization
 
     /// <summary>
     /// Returns the nodes with room for the instance and all that must run with it. If there is none, returns those with
-    /// the most free capacity among the nodes that have room for the instance alone. <paramref name="imitatesPacemaker"/>
-    /// selects Pacemaker's behaviour, which also counts indirect colocations and breaks ties by hash order.
+    /// the most free capacity among the nodes that have room for the instance alone.
+    /// <paramref name="imitatesPacemaker"/> selects Pacemaker's behaviour, which also counts indirect colocations and
+    /// breaks ties by hash order.
     /// </summary>
     public static List<Node> SelectNodes(Instance instance, List<Node> nodes, bool imitatesPacemaker)
     {

@@ -94,7 +94,8 @@ public static class RuleText
         // What remains is "defined ATTRIBUTE", "not_defined ATTRIBUTE", or a comparison.
         if (firstToken == ")" || !tokens.TryDequeue(out var secondToken) || secondToken == ")") return null;
         if (firstToken is "defined" or "not_defined")
-            return CreateRule(any: false, [new AttributeCondition(secondToken, firstToken, null, Type: "", Source: "")]);
+            return CreateRule(
+                any: false, [new AttributeCondition(secondToken, firstToken, null, Type: "", Source: "")]);
         if (!Comparisons.Contains(secondToken) || !tokens.TryDequeue(out var value) || value == ")") return null;
         // A comparison is "ATTRIBUTE OPERATOR [TYPE] VALUE". A type name counts as the type only if a value follows.
         var type = "";

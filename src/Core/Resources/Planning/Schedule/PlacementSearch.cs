@@ -66,7 +66,8 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         if (placement[goal].Count >= options.GetMaxInstances(goal)) return null;
         _isRejected = isRejected;
         _movableRoles = [];
-        for (_allowedInterruption = Interruption.None; _allowedInterruption <= Interruption.Demotion; _allowedInterruption++)
+        for (_allowedInterruption =
+            Interruption.None; _allowedInterruption <= Interruption.Demotion; _allowedInterruption++)
         {
             _budget = budget;
             if (_allowedInterruption == Interruption.Move) _movableRoles = FindMovableRoles(goal);
@@ -254,7 +255,9 @@ internal sealed class PlacementSearch(PlacementRules rules, PlacementLimits opti
         if (primaryNodes.Overlaps(samePlaceNodes) && primaryNodes.Count >= rule.MinInstances) return null;
         // If a primary is within the scope already, only the count is too low, and any node will do.
         var candidateNodes =
-            primaryNodes.Overlaps(samePlaceNodes) ? options.GetNodesWithSameAttribute(node, attribute: null) : samePlaceNodes;
+            primaryNodes.Overlaps(samePlaceNodes)
+                ? options.GetNodesWithSameAttribute(node, attribute: null)
+                : samePlaceNodes;
         return rule.Primaries.SelectMany(primary => GetAdditions(primary, candidateNodes)).Append(removeDependent);
     }
 

@@ -20,7 +20,8 @@ internal static class PromotionLoopGuard
         var input = schedule.Input;
         // Find the running instances with a promotion score that the schedule stops. If such an instance ends up
         // promoted on the same node, it is being restarted. Keep one restarted resource per set of related resources.
-        var stopsOfScoredInstances = Array.FindAll(schedule.Steps, step => step is { Resource: >= 0, Action: AgentAction.Stop }
+        var stopsOfScoredInstances =
+            Array.FindAll(schedule.Steps, step => step is { Resource: >= 0, Action: AgentAction.Stop }
             && input[step.Resource, step.Node] is
                 { PromotionScore: not null, State: CopyState.Started or CopyState.Promoted });
         var restartedResources = stopsOfScoredInstances
@@ -32,7 +33,8 @@ internal static class PromotionLoopGuard
         if (restartedResources.Count == 0) return [];
 
         // Predict the next schedule, which will lack those scores. In a ban, member -1 means the whole group.
-        var nextSchedule = compute(input.WithoutPromotionScores(stopsOfScoredInstances.Select(stop => (stop.Resource, stop.Node))));
+        var nextSchedule =
+            compute(input.WithoutPromotionScores(stopsOfScoredInstances.Select(stop => (stop.Resource, stop.Node))));
         List<DynamicScore> bans = [];
         foreach (var clone in restartedResources)
         {
