@@ -36,6 +36,9 @@ internal static class ExploredCode
         "src/Native/Interop/Mailbox.cs",
     ];
 
+    /// <summary>Left out, because it needs the JSON source generator. It has no threads.</summary>
+    private const string StatusWriter = "src/Client/Administration/StatusJson.cs";
+
     private static readonly string[] Harness =
     [
         "tests/Races.Tests/Control", "tests/Races.Tests/Memory", "src/Testing/InProcess/MemoryTransport.cs",
@@ -60,7 +63,7 @@ internal static class ExploredCode
     /// <summary>It is kept beside the tests until a source changes.</summary>
     private static Assembly Load()
     {
-        var sources = Product.Concat(Harness).SelectMany(FilesIn)
+        var sources = Product.Concat(Harness).SelectMany(FilesIn).Except([StatusWriter])
             .Select(path => (Path: path, Text: PlantedRace.PutInto(path, File.ReadAllText($"{Root}/{path}")))).ToList();
         var all = string.Concat(sources) + typeof(ExploredCode).Module.ModuleVersionId
             + typeof(Kernel.Event).Module.ModuleVersionId;
