@@ -85,8 +85,8 @@ internal static class DeviceCheck
             yield return $"confirms no fencing: {refusal}";
 
         // Returns why the level could never confirm that its node is fenced, or null if it can. The reasons are:
-        // - the agent refuses to switch the node off;
-        // - the level relies on a watchdog that the node does not arm;
+        // - the agent refuses to switch the node off,
+        // - the level relies on a watchdog that the node does not arm,
         // - the device is a heuristic, which only tests a condition, and the rest of the level is not enough.
         string? FindConfirmationObstacle(FencingLevel level) =>
             agent.OffStep(level.IsSharedBy(device)).Refusal

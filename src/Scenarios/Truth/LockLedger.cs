@@ -232,7 +232,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             (value == Value && !IsValueInvalidated) || UnconfirmedValues.Contains(value)
                 || (value == 0 && MayHaveLostValue);
 
-        /// <summary>Like <c>Allows</c>, but also records an allowed value as the latest one.</summary>
+        /// <summary>Like <c>AllowsRead</c>, but also records an allowed value as the latest one.</summary>
         public bool TryAcceptValue(long value)
         {
             if (value == Value && !IsValueInvalidated) return true;

@@ -34,7 +34,6 @@ internal sealed record DatabaseVerb(int Resource, DatabaseGoal? Goal) : DirectVe
             description: The command.
             enumDescriptions:
               - >-
-              - >-
                 The standbys restart, and one takes over. If the resource has the parameter 'settings', the database has
                 unlogged rows. If 'settings' names max_connections, the primary restarts in place to lower that value.
               - The database goes back to when two thirds of its writes were done. Needs the parameter 'pgbackrest'.

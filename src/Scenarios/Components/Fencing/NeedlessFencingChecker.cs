@@ -121,7 +121,7 @@ internal sealed class NeedlessFencingChecker(IServiceTruth truth) : IChecker
             _defects[entry.By.Index, entry.Target.Index] = DescribeDefect(entry.By);
 
         // Either of two conditions makes the fencing needless, if it had lasted long enough at the decision:
-        // - "well": the target was healthy, and had good links to a majority;
+        // - "well": the target was healthy, and had good links to a majority,
         // - "faultless": the target was healthy, and had no faulty link to any running node.
         // A node is faultless without being well if too few other nodes are running to form a majority.
         var wasWell = truth.HadLastedLongEnough(truth.WellSince(entry.Target), decidedAt);

@@ -10,7 +10,7 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// A <see cref="RecentCauseTracker"/> holds two sets. <c>Active</c> has the nodes on which a cause is in force, and
-/// <c>Nodes</c> also those on which it was since the cluster last settled. <c>Mark</c> records a momentary cause.
+/// <c>ActiveOrRecent</c> also those on which it was since the cluster last settled. <c>RecordCauseEnded</c> records a momentary cause.
 /// <para>
 /// A node "arrives" when it becomes available to resources, which may draw them to it. A node on "probation" was fenced
 /// for bad links or a slow processor, and stays out of the cluster until it has been healthy for a while. A node is
@@ -122,9 +122,9 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
 
             _quoratePeers[node.Index] = peers;
             if (truth.Quorate(node) && truth.HasStorage(node)) present += node;
-            var isUnwell = truth.WellSince(node) is null;
+            var isUnhealthy = truth.WellSince(node) is null;
             // IsLetGo means that the node has left, or has permission to leave.
-            if (isUnwell || truth.IsLetGo(node)) unhealthy += node;
+            if (isUnhealthy || truth.IsLetGo(node)) unhealthy += node;
             if (UpdateAndCheckUnsteady(node)) unsteady += node;
             TrackUnverifiedStart(node);
         }

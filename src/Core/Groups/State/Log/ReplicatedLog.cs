@@ -167,8 +167,8 @@ internal sealed class ReplicatedLog
         effects.Write(new SnapshotRecord(_snapshotNumber, snapshot.Head));
 
         // A piece's key has the snapshot's number in its high bits, so all pieces of older snapshots sort before this.
-        var firstPieceKey = _snapshotNumber << SnapshotPieceRecord.IndexBits;
-        effects.Delete(RecordRange.Before(SnapshotPieceRecord.Wire.Tag, firstPieceKey));
+        var firstChunkKey = _snapshotNumber << SnapshotPieceRecord.IndexBits;
+        effects.Delete(RecordRange.Before(SnapshotPieceRecord.Wire.Tag, firstChunkKey));
         var lastDeletedPosition = containsSnapshotPoint ? snapshot.At.Position : ulong.MaxValue;
         effects.Delete(new RecordRange(LogRecord.Wire.Tag, First: 0, lastDeletedPosition));
         if (containsSnapshotPoint) MoveToCache((int)(snapshot.At.Position - Snapshot.At.Position));

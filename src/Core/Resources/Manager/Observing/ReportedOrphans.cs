@@ -52,7 +52,7 @@ internal sealed class ReportedOrphans
         if (_pendingLists.Remove(from.Index, out var list) && report.Orphans > 0) ApplyStatuses(from, list);
     }
 
-    /// <summary>Records that a stop has been sent for the orphan, which is what <c>IsOrdered</c> means.</summary>
+    /// <summary>Records that a stop has been sent for the orphan, which is what <c>IsActionSent</c> means.</summary>
     public void MarkStopSent(Orphan orphan) => _orphans[(orphan.Id, orphan.Node)] = orphan with { IsActionSent = true };
 
     /// <summary>

@@ -117,7 +117,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         // Any instance may be active on the joining node. So make the starts of the other instances (the peers) depend
         // on this impossible probe. That forbids their starts, and even stops the peers that are running.
         // The peers may run all the same in two cases:
-        // - the clone is unique, and the probed instance is known to be active elsewhere;
+        // - the clone is unique, and the probed instance is known to be active elsewhere,
         // - the clone is anonymous, and any instance is active. Pacemaker does not allow this for a cloned group.
         var stopsClonedGroup = state.HasQuirk(Quirk.JoiningNodeStopsGroups) && instance.Parent != clone;
         var mayPeersRun = settings.IsUnique
