@@ -153,15 +153,21 @@ internal sealed class NodeChangeTracker(IServiceTruth truth)
     /// </summary>
     public NodeSet? FindRemainingMembers(NodeId node)
     {
-        if (truth.ViewOf(node) is not { } view || !HasWatchdog()) return null;
+        if (!HasWatchdog() || FindViewWith(node) is not { } view) return null;
         var leaving = (view.Nodes - view.Remotes).Where(truth.IsLetGo);
         if (leaving.IsEmpty) return null;
 
         // A plain watchdog resets its node on the loss of quorum, unlike one that serves a poison pill.
         var hasPlainWatchdog = truth.Cluster.FindWatchdog(node) is { IsPoisonPill: false };
         if (!hasPlainWatchdog) return null;
-        return (view.Nodes - leaving - truth.Exemptions.Commands.Leaving).Where(truth.IsWell);
+        return (view.Nodes + node - leaving - truth.Exemptions.Commands.Leaving).Where(truth.IsWell);
     }
+
+    /// <summary>Returns a member's own view, or the view to which a remote node is attached.</summary>
+    private View? FindViewWith(NodeId node) => truth.RemoteNodes.Contains(node)
+        ? truth.Cluster.MemberNodes.Where(truth.Quorate).Select(truth.ViewOf)
+            .FirstOrDefault(view => view?.Remotes.Contains(node) == true)
+        : truth.ViewOf(node);
 
     /// <summary>Records that the nodes may become available at any time within the given period.</summary>
     public void MarkArrival(NodeSet nodes, TimeSpan within) => _arrived.RecordCauseEnded(nodes, within);
