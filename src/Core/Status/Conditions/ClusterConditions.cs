@@ -27,15 +27,15 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
 
     public ResourceConditions Resources { get; } = new(snapshot);
 
-    public NodeSet? Members => CanSpeakForCluster ? Details.View?.Nodes : null;
+    public NodeSet? Members => snapshot.CanSpeakForCluster ? Details.View?.Nodes : null;
 
     /// <summary>The coordinator as a set of one node; empty if there is none, and null if that is unknown.</summary>
     public NodeSet? Coordinator
     {
         get
         {
-            if (Details is { IsQuorate: true, View: { } view }) return NodeSet.Of(view.Coordinator);
-            return CanSpeakForCluster ? NodeSet.Empty : null;
+            if (Details.IsQuorate && snapshot.ConfirmedView is { } view) return NodeSet.Of(view.Coordinator);
+            return snapshot.CanSpeakForCluster ? NodeSet.Empty : null;
         }
     }
 
@@ -53,7 +53,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             // A member that is fenced from its storage reports its resources as stopped while it still stops them.
             if (snapshot.Findings.Any(each => each.IsOfKind(Unfencing.FencedFinding))) return null;
             if (Details.IsCoordinator) return Details.IsStable;
-            if (Details is not { IsQuorate: true, View: { } view }) return null;
+            if (!Details.IsQuorate || snapshot.ConfirmedView is not { } view) return null;
             // This node is not the coordinator. If the coordinator has sent its facts, the check above has shown that
             // it is not busy. Without them, the cluster is known to be stable only if all resources are running.
             var hasCoordinatorFacts = FindMemberFacts(view.Coordinator) is not null;
@@ -63,13 +63,6 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
 
     private StatusDetails Details => snapshot.Details;
 
-    /// <summary>
-    /// Whether the answering node can speak for the cluster. It cannot if it lacks quorum while some node is unclean,
-    /// because the lost nodes may then form the real cluster.
-    /// </summary>
-    private bool CanSpeakForCluster =>
-        Details.View is not null && (Details.IsQuorate || !snapshot.Status.Nodes.Any(each => each.IsUnclean));
-
     public NodeSet? GetMembersSeenBy(NodeId node) =>
         GetNodeSummary(node).IsRemote ? NodeSet.Empty : FindViewContaining(node)?.Nodes;
 
@@ -77,11 +70,13 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
 
     public bool? IsQuorate(NodeId node)
     {
-        if (GetNodeSummary(node) is { IsMember: true } or { IsPending: true }) return Details.IsQuorate;
-        return CanSpeakForCluster ? false : null;
+        var summary = GetNodeSummary(node);
+        var sharesOwnQuorum = summary.Name == Details.Node || (summary.IsMember && snapshot.ConfirmedView is not null);
+        if (sharesOwnQuorum) return Details.IsQuorate;
+        return snapshot.CanSpeakForCluster ? false : null;
     }
 
-    public bool? IsStandby(NodeId node) => CanSpeakForCluster ? GetNodeSummary(node).IsStandby : null;
+    public bool? IsStandby(NodeId node) => snapshot.CanSpeakForCluster ? GetNodeSummary(node).IsStandby : null;
 
     /// <summary>
     /// Whether the node is fenced. A node that is fenced from the network keeps running, and does not know it.
@@ -97,7 +92,7 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
             snapshot.Facts.HasFindings ? null : true,
         // The node has rejoined, and no device has unfenced it yet.
         var summary when snapshot.MayLackStorage(summary) => null,
-        _ => CanSpeakForCluster ? false : null,
+        _ => snapshot.CanSpeakForCluster ? false : null,
     };
 
     /// <summary>Whether the node has access to its storage, from which a storage fence device can cut it off.</summary>
@@ -150,7 +145,8 @@ internal sealed class ClusterConditions(ClusterSnapshot snapshot)
         return number <= int.MaxValue ? (int)number : null;
     }
 
-    private View? FindViewContaining(NodeId node) => Details.View is { } view && view.Contains(node) ? view : null;
+    private View? FindViewContaining(NodeId node) =>
+        snapshot.ConfirmedView is { } view && view.Contains(node) ? view : null;
 
     private MemberFacts? FindMemberFacts(NodeId node) =>
         snapshot.Facts.Members.FirstOrDefault(each => each.Node == node);

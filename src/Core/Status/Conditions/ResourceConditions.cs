@@ -60,7 +60,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
 
     private bool? IsActive(ResourceSummary resource, NodeSummary node)
     {
-        if (FindInstance(resource, node) is { } instance) return MakeUnknownIfStorageLost(instance.IsActive, node);
+        if (FindInstance(resource, node) is { } instance) return MakeUnknownIfDoubtful(instance.IsActive, node);
         if (IsFullyReported(node)) return false;
         // The node has not reported. The resource is still known to be inactive there if it may run only once, and runs
         // elsewhere. Only an anonymous (not unique) clone may run on several nodes at once.
@@ -75,7 +75,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         if (resource is { InClone: not { IsPromotable: true }, Agent: not "" }) return false;
         if (FindInstance(resource, node) is { } instance)
         {
-            if (instance.State == ResourceState.Promoted) return MakeUnknownIfStorageLost(isActive: true, node);
+            if (instance.State == ResourceState.Promoted) return MakeUnknownIfDoubtful(isActive: true, node);
             var isCertainlyNotPromoted = instance.State == ResourceState.Started || instance.IsActive == false;
             return isCertainlyNotPromoted ? false : null;
         }
@@ -87,11 +87,22 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         return isKnownNotPromoted ? false : null;
     }
 
+    /// <summary>Turns "active" into unknown if the report may no longer be true.</summary>
+    private bool? MakeUnknownIfDoubtful(bool? isActive, NodeSummary node) =>
+        isActive == true && IsReportDoubtful(node) ? null : isActive;
+
     /// <summary>
-    /// Turns "active" into unknown on a node that may have lost its storage, because an agent does not notice that.
+    /// Whether an instance that is reported as active may not be. An agent does not notice that its node was fenced
+    /// from the storage or the network. And a node without quorum misses what the others do: they may have fenced it,
+    /// or have taken over the resources of a detached node.
     /// </summary>
-    private bool? MakeUnknownIfStorageLost(bool? isActive, NodeSummary node) =>
-        isActive == true && NodesThatMayLackStorage.Contains(node.Name) ? null : isActive;
+    private bool IsReportDoubtful(NodeSummary node)
+    {
+        if (NodesThatMayLackStorage.Contains(node.Name)) return true;
+        if (node.IsDetached) return !snapshot.Details.IsQuorate;
+        var hasFabricFencing = snapshot.Facts.StorageDevices.Count > 0;
+        return hasFabricFencing && !snapshot.CanSpeakForCluster;
+    }
 
     /// <summary>
     /// Whether the status lists everything that is not stopped on the node. With fencing disabled, that includes an
@@ -103,7 +114,7 @@ internal sealed class ResourceConditions(ClusterSnapshot snapshot)
         if (node.IsMember) return node.HasReported;
         if (node.IsUnclean) return snapshot is { Facts.IsFencingDisabled: true, Details.IsQuorate: true };
         // The node is absent but not unclean. That proves that it is off only if the answering node has a view.
-        return snapshot.Details.View is not null;
+        return snapshot.ConfirmedView is not null;
     }
 
     /// <summary>

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
@@ -17,6 +18,19 @@ internal sealed class ClusterSnapshot(StatusTold status, HealthFacts facts)
     public HealthFacts Facts => facts;
 
     public StatusDetails Details => status.Details ?? StatusDetails.Empty;
+
+    /// <summary>
+    /// The answering node's view; null if it has none, or if the view may be outdated. A remote node keeps its view for
+    /// some seconds after it has lost the coordinator, so its view counts only if the coordinator has just answered.
+    /// </summary>
+    public View? ConfirmedView => Details.View is { } view && !IsCutOffFrom(view) ? view : null;
+
+    /// <summary>
+    /// Whether the answering node can speak for the cluster. Without quorum it cannot while a node is unclean, because
+    /// the lost nodes may form the real cluster.
+    /// </summary>
+    public bool CanSpeakForCluster =>
+        ConfirmedView is not null && (Details.IsQuorate || !status.Nodes.Any(each => each.IsUnclean));
 
     /// <summary>
     /// The findings, with those of the answering node first. A finding that several members share is listed once.
@@ -38,6 +52,10 @@ internal sealed class ClusterSnapshot(StatusTold status, HealthFacts facts)
     /// has yet to answer may have acted already.
     /// </summary>
     public bool MayLackStorage(NodeSummary node) => Findings.Any(finding => PutsStorageInDoubt(finding, node));
+
+    private bool IsCutOffFrom(View view) =>
+        status.Nodes.Any(each => each.Name == Details.Node && each.IsRemote)
+        && status.Nodes.Any(each => each.Number == view.Coordinator.Index && facts.Silent.Contains(each.Name));
 
     private static bool PutsStorageInDoubt(Finding finding, NodeSummary node)
     {

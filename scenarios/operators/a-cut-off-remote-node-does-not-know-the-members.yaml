@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-cut-off-remote-node-does-not-know-the-members
+summary: A remote node keeps its view for some seconds after a split. It does not give that view as the present membership.
+tags: [true-conditions]
+seeds: 1..50
+limit: 30s
+
+cluster:
+  nodes: {n1: {}, n2: {}, x1: {remote: true}}
+  timing: {consensus: 20s}
+
+steps:
+  - {at: 5s, partition: [[n1], [n2], [x1]]}
+
+expect:
+  invariants: [true-conditions]
+  sometimes:
+    - {id: outdated, that: "quorate(x1) and not quorate(n1) and not quorate(n2)"}
