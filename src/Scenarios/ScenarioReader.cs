@@ -82,8 +82,7 @@ public static class ScenarioReader
         var expect = new ExpectationsReader(context, testbed, workloads, steps).Read(expectNode);
         return new Scenario(
             values.Source.FileName, name, summary, tags, seeds, limit, outcome, clusterParts.Configuration,
-            clusterParts.Devices,
-            network, clusterParts.Clocks, steps, expect)
+            clusterParts.Devices, network, clusterParts.Clocks, steps, expect)
         {
             Testbed = testbed,
             ReadWith = testbedWithoutPlugins,

@@ -158,23 +158,28 @@ internal sealed class BoothImport(string path, BoothFile file, ClusterConfigurat
         bool HasUnsupportedLossPolicy(TicketConstraint each) =>
             each.Ticket == nameSetting.Value && each.LossPolicy is "freeze" or TicketConstraint.Fences;
 
-        // Returns the time of an option, or the default if it is missing or invalid, but at least the minimum.
-        TimeSpan ReadTime(string key, TimeSpan defaultValue, TimeSpan minimum, string reason)
-        {
-            var setting = options.FindLast(each => each.Key == key);
-            // An invalid time becomes the largest possible one, so that the next check rejects it too.
-            var time = setting is null ? defaultValue : CibValue.ParseDuration(setting.Value) ?? TimeSpan.MaxValue;
-            if (time > ArbitratedTicket.MaxDuration)
-            {
-                AddRemark(setting, Quorum, $"{key} is left out: it must be a time of at most a day");
-                time = defaultValue;
-            }
+        TimeSpan ReadTime(string key, TimeSpan defaultValue, TimeSpan minimum, string reason) =>
+            ReadTimeOption(nameSetting, options, key, defaultValue, minimum, reason);
+    }
 
-            if (time >= minimum) return time;
-            AddRemark(setting ?? nameSetting, Operation,
-                $"{key} of {nameSetting.Value} became {TimeText.Write(minimum)}: {reason}");
-            return minimum;
+    /// <summary>Returns an option's time, or the default if there is no valid one, but at least the minimum.</summary>
+    private TimeSpan ReadTimeOption(
+        BoothSetting nameSetting, List<BoothSetting> options, string key, TimeSpan defaultValue, TimeSpan minimum,
+        string reason)
+    {
+        var setting = options.FindLast(each => each.Key == key);
+        // An invalid time becomes the largest possible one, so that the next check rejects it too.
+        var time = setting is null ? defaultValue : CibValue.ParseDuration(setting.Value) ?? TimeSpan.MaxValue;
+        if (time > ArbitratedTicket.MaxDuration)
+        {
+            AddRemark(setting, Quorum, $"{key} is left out: it must be a time of at most a day");
+            time = defaultValue;
         }
+
+        if (time >= minimum) return time;
+        AddRemark(setting ?? nameSetting, Operation,
+            $"{key} of {nameSetting.Value} became {TimeText.Write(minimum)}: {reason}");
+        return minimum;
     }
 
     /// <summary>Returns why the ticket cannot be arbitrated, or null if it can.</summary>

@@ -82,16 +82,10 @@ internal static class ForecastSimulation
         // A failed promotion always bans the resource from this node. A fatal start does so unless its exit code has
         // implied a ban already.
         if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
-        var state = (action, onFail, status.State) switch
-        {
-            (AgentAction.Stop, _, _) => ResourceState.StopFailed,
-            (AgentAction.Monitor, OnFail.Demote, ResourceState.Promoted) => ResourceState.Promoted,
-            _ => ResourceState.Failed,
-        };
         // Demands holds the most severe on-fail response that the failures so far require, other than a plain restart.
         // The OnFail values are ordered by severity.
         var isMoreSevere = onFail > status.Demands && onFail != OnFail.Restart;
-        return WithStateAndBan(state) with
+        return WithStateAndBan(StateAfterFailure(action, onFail, status.State)) with
         {
             FailCount = status.FailCount + 1,
             Demands = isMoreSevere ? onFail : status.Demands,
@@ -106,4 +100,12 @@ internal static class ForecastSimulation
                 && (isPromoted || action == AgentAction.Promote || status.State.MayBePromoted()),
         };
     }
+
+    private static ResourceState StateAfterFailure(AgentAction action, OnFail onFail, ResourceState before) =>
+        (action, onFail, before) switch
+        {
+            (AgentAction.Stop, _, _) => ResourceState.StopFailed,
+            (AgentAction.Monitor, OnFail.Demote, ResourceState.Promoted) => ResourceState.Promoted,
+            _ => ResourceState.Failed,
+        };
 }

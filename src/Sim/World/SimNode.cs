@@ -265,9 +265,8 @@ internal sealed class SimNode : IWorldPart, IClock
         _incarnationKnownToPeers = 0;
         _world.Truth.OnDaemonChanged(Id, isRunning: true, "starts its daemon");
         var clockIncarnation = Incarnations.FromWallClock(Clock.GetUnixMilliseconds(now));
-        // The third argument identifies the boot.
-        host.Start(
-            _world.RecordCache.Decode(store), clockIncarnation, $"{PowerGeneration}.{_cleanDepartureCount}", Date);
+        var bootId = $"{PowerGeneration}.{_cleanDepartureCount}";
+        host.Start(_world.RecordCache.Decode(store), clockIncarnation, bootId, Date);
         Disk.RecordStart(host.Incarnation);
         Disk.Space.OnStart();
         if (_world.Network.Cables.Unplugged.Contains(Id))

@@ -179,9 +179,7 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 _state.Apply(changed.Next);
                 return true;
             case TakeoverBegun takeover:
-                _acceptor.ObserveEpoch(takeover.Epoch);
-                // The takeover needs a view in a higher epoch, and this flag forces a new view.
-                _state.HasLostMessages = true;
+                OnTakeoverBegun(takeover);
                 return true;
             case LookDue:
                 return true;
@@ -217,6 +215,13 @@ public sealed class Membership : IMembership, IDescribed, IFindingSource
                 Invariant.UnknownEvent(input.Event);
                 return false;
         }
+    }
+
+    private void OnTakeoverBegun(TakeoverBegun takeover)
+    {
+        _acceptor.ObserveEpoch(takeover.Epoch);
+        // The takeover needs a view in a higher epoch, and this flag forces a new view.
+        _state.HasLostMessages = true;
     }
 
     /// <summary>Records which nodes are being fenced. Returns true if that changes which nodes are kept out.</summary>

@@ -84,11 +84,11 @@ internal sealed partial record Dependencies(
 
         Dependencies ComputeDependencies(Resource resource)
         {
-            var dependents = FindReachable(resource, directDependents);
+            var dependents = FindReachable(configuration, resource, directDependents);
             var userSteps = FindTransitiveUsers(resource);
             return new Dependencies(
-                FindReachable(resource, directPrerequisites), dependents, BuildUserMask(isPromoted: false),
-                BuildUserMask(isPromoted: true));
+                FindReachable(configuration, resource, directPrerequisites), dependents,
+                BuildUserMask(isPromoted: false), BuildUserMask(isPromoted: true));
 
             // Sets the bit of each user's position in dependents. A user that the truncated list lacks gets no bit.
             ulong BuildUserMask(bool isPromoted) => userSteps.Where(user => user.IsDemotion == isPromoted)
@@ -116,16 +116,17 @@ internal sealed partial record Dependencies(
 
             return userSteps;
         }
+    }
 
-        // A breadth-first search that returns at most MaxListLength ids, nearest first.
-        string[] FindReachable(Resource from, ILookup<int, int> neighbours)
-        {
-            var found = new List<int> { from.Index };
-            for (var i = 0; i < found.Count; i++)
-                foreach (var each in neighbours[found[i]].TakeWhile(_ => found.Count <= MaxListLength))
-                    if (!found.Contains(each))
-                        found.Add(each);
-            return [.. found.Skip(1).Select(index => configuration.Resources[index].Id)];
-        }
+    /// <summary>A breadth-first search that returns at most <c>MaxListLength</c> ids, nearest first.</summary>
+    private static string[] FindReachable(
+        ClusterConfiguration configuration, Resource from, ILookup<int, int> neighbours)
+    {
+        var found = new List<int> { from.Index };
+        for (var i = 0; i < found.Count; i++)
+            foreach (var each in neighbours[found[i]].TakeWhile(_ => found.Count <= MaxListLength))
+                if (!found.Contains(each))
+                    found.Add(each);
+        return [.. found.Skip(1).Select(index => configuration.Resources[index].Id)];
     }
 }

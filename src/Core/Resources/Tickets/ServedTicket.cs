@@ -110,7 +110,12 @@ internal sealed class ServedTicket(Instant knownSince, TicketRecord storedRecord
         if (Record.Holder == site && request.Stance != TicketStance.Watches)
             _holderUnableToUseTicket = request.Shortfall >= TicketUse.Unusable ? site : null;
         if (Record != previousRecord && Record.Term != TicketTerm.None) effects.Write(Record);
+        return BuildAnswer(now, site, request, isLeased, remainingQuarantine);
+    }
 
+    private TicketAnswer BuildAnswer(
+        Instant now, string site, TicketRequest request, bool isLeased, TimeSpan remainingQuarantine)
+    {
         var siteThatNeverAsked = Record.Sites.FirstOrDefault(each => !_reservationBySite.ContainsKey(each), "");
         var siteWithOtherReservationTime =
             _reservationBySite.Keys.FirstOrDefault(each => _reservationBySite[each] != request.Reservation, "");
