@@ -10,8 +10,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// Each <c>RecentCauseTracker</c> holds two sets of nodes. <c>Active</c> has the nodes to which a command applies now.
-/// <c>ActiveOrRecent</c> has those too, plus the nodes to which a command applied recently. <c>RecordCauseEnded</c> makes nodes recent
-/// without making them active. A time of -1 means never.
+/// <c>ActiveOrRecent</c> has those too, plus the nodes to which a command applied recently. <c>RecordCauseEnded</c>
+/// makes nodes recent without making them active. A time of -1 means never.
 /// </remarks>
 internal sealed class CommandHistory(SettlingTracker settling)
 {

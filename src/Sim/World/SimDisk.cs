@@ -24,7 +24,8 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private const int CacheDrainedCode = 1;
 
     /// <summary>
-    /// How long after acknowledging a write the disk persists it, if the run's option <c>DisksAcknowledgeEarly</c> is set.
+    /// How long after acknowledging a write the disk persists it, if the run's option <c>DisksAcknowledgeEarly</c> is
+    /// set.
     /// </summary>
     private static readonly SpanDistribution LyingDiskDrainDelay =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(40), TimeSpan.FromMilliseconds(400));

@@ -12,8 +12,8 @@ namespace Ocf.Changes;
 /// </summary>
 /// <remarks>
 /// A procedure is a change of several steps, and a round is one attempt at its next step. An open procedure is
-/// <c>RunningFile</c>, or <c>Stalled</c> once it is overdue; a stalled one continues, but another may replace it. It ends
-/// as <c>Done</c>, as <c>Refused</c> if it has changed nothing, or as <c>Abandoned</c> if a removal is given up.
+/// <c>RunningFile</c>, or <c>Stalled</c> once it is overdue; a stalled one continues, but another may replace it. It
+/// ends as <c>Done</c>, as <c>Refused</c> if it has changed nothing, or as <c>Abandoned</c> if a removal is given up.
 /// <para>
 /// This folder runs the changes that take several steps. <c>ProcedureRequestHandler</c> and
 /// <c>CancellationRequestHandler</c> serve the clients, and <c>ProcedureDriver</c> runs one <c>ProcedureRound</c> after

@@ -190,7 +190,9 @@ internal sealed class StepGuard(SchedulerModel model, Situation situation, Plan 
         return false;
     }
 
-    /// <summary>Returns the index in <c>_admittedNodes</c>. Each resource has an entry for starts and promotions.</summary>
+    /// <summary>
+    /// Returns the index in <c>_admittedNodes</c>. Each resource has an entry for starts and promotions.
+    /// </summary>
     private static int GetAdmittedIndex(int resource, bool isPromotion) => 2 * resource + (isPromotion ? 1 : 0);
 
     /// <summary>

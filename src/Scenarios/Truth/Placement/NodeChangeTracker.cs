@@ -10,7 +10,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <remarks>
 /// A <see cref="RecentCauseTracker"/> holds two sets. <c>Active</c> has the nodes on which a cause is in force, and
-/// <c>ActiveOrRecent</c> also those on which it was since the cluster last settled. <c>RecordCauseEnded</c> records a momentary cause.
+/// <c>ActiveOrRecent</c> also those on which it was since the cluster last settled. <c>RecordCauseEnded</c> records a
+/// momentary cause.
 /// <para>
 /// A node "arrives" when it becomes available to resources, which may draw them to it. A node on "probation" was fenced
 /// for bad links or a slow processor, and stays out of the cluster until it has been healthy for a while. A node is
