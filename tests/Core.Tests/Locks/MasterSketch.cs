@@ -15,10 +15,10 @@ internal static class MasterSketch
         var term = Peek(manager, "_viewState");
         var master = Peek(term, "_master");
         var name = (MasteredName?)((IDictionary?)Peek(master, "_names"))?[key];
-        var shared = ((IDictionary?)Peek(Peek(Peek(master, "_delegations"), "_sharedNames"), "_names"))?[key];
+        var shared = ((IDictionary?)Peek(Peek(Peek(master, "_delegatedToOthers"), "_sharedNames"), "_names"))?[key];
         var witnesses = (name?.Queue.Granted ?? []).Where(each => each.IsWitness)
             .Select(each => $"{each.Id.Node}{each.Mode}").Order();
-        var delegated = (DelegatedNames?)Peek(manager, "_delegated");
+        var delegated = (DelegatedNames?)Peek(manager, "_delegatedNames");
         return $"{((LockViewState?)term)?.IsOpen} {delegated?.Count} {shared is null} "
             + $"{name?.WriterActivity} {name?.WitnessTimerId > 0} {string.Concat(witnesses)}";
     }
