@@ -10,19 +10,27 @@ namespace Ocf.Lab;
 /// </summary>
 public sealed class EarlierRelease(string commit)
 {
-    // In both scripts, $1 is the repository, $2 the release's folder, $3 the commit and $4 the project.
+    /// <summary>The target framework of this program, for which the releases are built too.</summary>
+    private static readonly string Framework = $"net{Environment.Version.ToString(fieldCount: 2)}";
+
+    // In both scripts, $1 is the repository, $2 the release's folder, $3 the commit, $4 the project and $5 the
+    // target framework.
     private const string FindCommitScript = """[ -e "$2" ] || git -C "$1" cat-file -e "$3" """;
 
     // Extracts the commit unless the folder exists, and builds the project unless the marker file "$4.built" exists.
     // Several runs may do this at once, so the tree is extracted under a temporary name and then renamed, and the build
     // holds a file lock on descriptor 9. The compiler server outlives the build, so "9>&-" keeps it from inheriting
     // that lock. The analyzers are skipped: they would double the build time, and this commit has already passed them.
+    // The release's own SDK may not be installed, so the tree is retargeted to ours, whose new warnings are tolerated.
     private const string BuildScript =
         """
         if [ ! -e "$2" ]; then
             new=$2-$$
             trap 'rm -rf "$new"' EXIT
             mkdir -p "$new" && git -C "$1" archive "$3" | tar -x -C "$new" || exit
+            cp "$1/global.json" "$new" || exit
+            grep -rlIZ 'net10\.0' "$new" | xargs -0r sed -i "s/net10\.0/$5/g" || exit
+            sed -i 's/<TreatWarningsAsErrors>true/<TreatWarningsAsErrors>false/' "$new/Directory.Build.props" || exit
             # Another run may have been faster.
             mv -T "$new" "$2" 2> /dev/null || [ -e "$2" ] || exit
         fi
@@ -46,10 +54,10 @@ public sealed class EarlierRelease(string commit)
     private static readonly string Repository = FindRepository();
 
     /// <summary>The root of the release's source tree.</summary>
-    public string Folder => Path.Combine(Repository, "artifacts", "releases", commit);
+    public string Folder => Path.Combine(Repository, "artifacts", "releases", Framework, commit);
 
     /// <summary>The path of the release's <c>ocf</c> program, which exists once it is built.</summary>
-    public string Program => Path.Combine(Folder, "src", "Cli", "bin", "Release", "net10.0", "ocf");
+    public string Program => Path.Combine(Folder, "src", "Cli", "bin", "Release", Framework, "ocf");
 
     public string Name => commit[..7];
 
@@ -85,8 +93,9 @@ public sealed class EarlierRelease(string commit)
     /// <summary>Runs one of this class's shell scripts, and returns its exit code.</summary>
     private async Task<int> RunScriptAsync(string script, string project)
     {
-        // After the script, "sh" becomes $0, and the remaining arguments become $1 to $4.
-        using var shell = Process.Start("/bin/sh", ["-c", script, "sh", Repository, Folder, commit, project]);
+        // After the script, "sh" becomes $0, and the remaining arguments become $1 to $5.
+        string[] arguments = ["-c", script, "sh", Repository, Folder, commit, project, Framework];
+        using var shell = Process.Start("/bin/sh", arguments);
         await shell.WaitForExitAsync().ConfigureAwait(false);
         return shell.ExitCode;
     }

@@ -18,7 +18,7 @@ public sealed class TemplateTests : IDisposable
         Assert.Contains("succeeded: 2", Dotnet(project, "test", "-c", "Release"));
 
         var plugins = _folder.CreateSubdirectory("plugins").FullName;
-        var built = "bin/Release/net10.0/Acme.order-service.dll";
+        var built = "bin/Release/net11.0/Acme.order-service.dll";
         Run(project, "install", "-D", "-m", "644", built, $"{plugins}/counter/replicated.dll");
         await File.WriteAllTextAsync(Path.Combine(project, "loaded.yaml"), $$"""
             ocf: 1

@@ -1,5 +1,5 @@
 # What each script in a release's tree can use. TODAY is the root of the tree under test, built by ./test.
-BUILT=bin/Release/net10.0
+BUILT=bin/Release/net11.0
 HERE=$TODAY/tests/Compatibility.Tests
 OCF=$TODAY/src/Testbed/$BUILT/ocf
 export OCF_PACKAGES="${OCF_PACKAGES:-$TODAY/artifacts/packages}"

@@ -25,7 +25,7 @@ old_machine() {
 # The release's own unit and package scripts, around its program for the .NET runtime, which saves a native build.
 # That program loads its libraries late, so they stay outside the package, where the upgrade does not delete them.
 mkdir -p old/DEBIAN old/usr/bin old/lib/systemd/system old/etc/ocf
-install -D -t old/usr/libexec/ocf "$release/src/Cli/bin/Release/net10.0/ocf"
+install -D -t old/usr/libexec/ocf "$release/src/Cli/bin/Release/net11.0/ocf"
 ln -s ../libexec/ocf/ocf old/usr/bin/
 install -D -m 644 "$release/packaging/sysusers.conf" old/usr/lib/sysusers.d/ocf.conf
 if [ "$old" = 0.2.0 ]; then
@@ -38,6 +38,6 @@ sed s,/usr/local/,/usr/, "$release/$unit" > old/lib/systemd/system/ocf.service
 install -t old/DEBIAN "$release"/packaging/debian/ocf/p*
 printf '%s: %s\n' Package ocf Version "$old-1" Architecture all Maintainer nobody Description old > old/DEBIAN/control
 dpkg-deb --build old shared/old.deb
-cp -R "$release/src/Cli/bin/Release/net10.0" shared/libraries
+cp -R "$release/src/Cli/bin/Release/net11.0" shared/libraries
 mkdir shared/dotnet
 (cd "$dotnet" && cp -R --parents host shared/Microsoft.NETCore.App "$folder/shared/dotnet/")

@@ -74,7 +74,7 @@ internal static class ProductCode
         var platform = ((string?)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") ?? "").Split(Path.PathSeparator);
         var configuration = Path.GetFileName(Path.GetDirectoryName(AppContext.BaseDirectory.TrimEnd('/'))) ?? "Release";
         var packages = new[] { "Testbed", "Monitor" }
-            .Select(program => Path.Combine(SourceTree.Root, "src", program, "bin", configuration, "net10.0"))
+            .Select(program => Path.Combine(SourceTree.Root, "src", program, "bin", configuration, "net11.0"))
             .SelectMany(folder => Directory.GetFiles(folder, "*.dll"))
             .Where(path => !Path.GetFileName(path).StartsWith("ocf", StringComparison.OrdinalIgnoreCase));
         var references = platform.Concat(packages)

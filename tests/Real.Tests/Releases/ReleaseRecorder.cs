@@ -16,7 +16,7 @@ public sealed class ReleaseRecorder
         // From level 3 on the simulator and the monitor are programs of their own, and the testbed's folder has all.
         var project = level < 3 ? "Cli" : "Testbed";
         var tree = Releases.Of(release).Folder;
-        var program = $"{tree}/src/{project}/bin/Release/net10.0/ocf";
+        var program = $"{tree}/src/{project}/bin/Release/net11.0/ocf";
         (int Since, string File, Func<string, Task> Record)[] recordings =
         [
             (0, "commands.txt", file => File.WriteAllLinesAsync(file, ProgramSurface.CommandsOf(tree))),

@@ -57,7 +57,7 @@ public sealed partial class ReleasedInterfaceTests
 
         // The check can fail: another library in the place of Core lacks its types.
         using var other = new TemporaryFolder();
-        const string Built = "bin/Release/net10.0";
+        const string Built = "bin/Release/net11.0";
         Directory.CreateDirectory(other.At($"src/Core/{Built}"));
         File.Copy($"{release}/src/Plugins/{Built}/Ocf.Plugins.dll", other.At($"src/Core/{Built}/Ocf.Core.dll"));
         using var wrong = Compare(release, other.Path, "Core");

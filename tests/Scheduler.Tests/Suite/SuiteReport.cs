@@ -41,7 +41,7 @@ internal static class SuiteReport
             has the node and the role that Pacemaker gives it, *actions* those whose set of actions is the same.
             The cases are not part of this repository; what differs is explained in
             `tests/Scheduler.Tests/Suite/explained.csv`. Written by
-            `tests/Scheduler.Tests/bin/Release/net10.0/Ocf.Scheduler.Tests score FOLDER`.
+            `tests/Scheduler.Tests/bin/Release/net11.0/Ocf.Scheduler.Tests score FOLDER`.
 
             Places: {Share(cases, each => each.HasEqualPlaces)}. Actions: {Share(cases, each => each.HasEqualActions)}.
 
