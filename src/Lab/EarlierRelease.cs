@@ -34,7 +34,8 @@ public sealed class EarlierRelease(string commit)
             # Another run may have been faster.
             mv -T "$new" "$2" 2> /dev/null || [ -e "$2" ] || exit
         fi
-        cd "$2" && exec 9> lock && flock 9 || exit
+        # Through a symbolic link, the build would miss the projects that are referenced indirectly.
+        cd -P "$2" && exec 9> lock && flock 9 || exit
         [ -e "$4.built" ] && exit
         dotnet build "src/$4" -c Release -v q -nodeReuse:false -p:RunAnalyzers=false > "$4.log" 2>&1 9>&- ||
             { cat "$4.log" >&2; exit 1; }

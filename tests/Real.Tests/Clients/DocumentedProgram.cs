@@ -35,7 +35,7 @@ internal static partial class DocumentedProgram
             File.Copy(needed, folder.At(Path.GetFileName(needed)));
         File.WriteAllText(
             folder.At("program.runtimeconfig.json"),
-            """{"runtimeOptions": {"framework": {"name": "Microsoft.NETCore.App", "version": "10.0.0"}}}""");
+            """{"runtimeOptions": {"framework": {"name": "Microsoft.NETCore.App", "version": "11.0.0"}}}""");
     }
 
     private static string Root()
