@@ -177,8 +177,8 @@ internal static class IdentityFixes
             Needs = run => HasArbiter(run) && Ends(run, "copy-cluster"),
         },
         new("a-copy-writes-to-the-quorum-disk", "quorum disk", Tenancy,
-            "Tenant = foreignSectors.Length > 0 ? Tenant.Foreign",
-            "Tenant = foreignSectors.Length > 0 ? ON ? Tenant.Own : Tenant.Foreign",
+            "? Tenant.Foreign",
+            "? ON ? Tenant.Own : Tenant.Foreign",
             "A restore drill overwrites the sectors of production.")
         {
             Breaks = ["S3", .. LosesQuorum],
