@@ -222,9 +222,11 @@ internal readonly struct DynamicScoreBuilder(
         if (situation.IsActive(group)) return null;
         if (situation.LockOn(group) is { Node: { } lockedNode }) return (lockedNode, Score.Infinity, ReasonKind.None);
 
-        // Between its stop and its start a group keeps the place that was chosen for it.
+        // Between its stop and its start a group keeps the place that was chosen for it. A running group wins a
+        // tie on its node, so a stopped one gets one point more than its stickiness
+        // (scenario a-restart-for-an-order-keeps-a-resource-on-a-tied-node).
         return group.CloneOptions is null && FindCurrentOrLastNode(group) is { } lastTarget
-            ? (lastTarget, group.TotalStickiness, default)
+            ? (lastTarget, Score.Add(group.TotalStickiness, 1), default)
             : null;
     }
 
