@@ -47,11 +47,27 @@ public sealed class SelfFencingTests
         Assert.Equal(then, Assert.Single(after.Take<PowerCall>()).Action);
     }
 
-    private static ComponentBench Poisoned()
+    /// <summary>An inherited watchdog is left to expire, so the node is a member for some time after this read.</summary>
+    [Fact]
+    public void A_restarted_daemon_that_finds_its_pill_reports_the_coming_reset()
+    {
+        var selfFencing = CreateWithPoisonPill();
+        var started = new Started(6, [new WatchedBoot("the same boot", 5)]) { Boot = "the same boot" };
+        var node = new ComponentBench(selfFencing, Self).Deliver(started);
+        Assert.Empty(selfFencing.Warnings);
+
+        var read = Assert.Single(node.Take<PowerCall>());
+        node.Deliver(new PowerReply(read.Id, PowerOutcome.On, "") { Life = 5 });
+        Assert.Contains("its watchdog is about to reset it", Assert.Single(selfFencing.Warnings));
+    }
+
+    private static ComponentBench Poisoned() => new(CreateWithPoisonPill(), Self);
+
+    private static SelfFencing CreateWithPoisonPill()
     {
         var cluster = Cluster();
         var pill = cluster.Fencing[0] with { Agent = FencingDevice.PoisonPillAgent };
-        return new ComponentBench(new SelfFencing(Self, cluster with { Fencing = [pill] }), Self);
+        return new SelfFencing(Self, cluster with { Fencing = [pill] });
     }
 
     private static ClusterConfiguration Cluster()

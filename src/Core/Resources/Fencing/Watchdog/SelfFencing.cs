@@ -56,6 +56,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
         "poison-pill-not-registered", "gets no resources until it can read {device}, because no node could fence it",
         "fix the disk, or the path of that node to it");
 
+    private static readonly FindingKind ResetPendingFinding = new(
+        "reset-pending", "is being fenced, so its watchdog is about to reset it", "wait until it has rebooted");
+
     private readonly NodeId _self;
 
     // The configured watchdog (null if this node has none), and the object that drives the device.
@@ -127,6 +130,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IFindingSource
     {
         get
         {
+            if (_ownWatchdog.IsResetting) yield return ResetPendingFinding.Of();
             if (_configuration.Properties.IsFencingDisarmed)
                 yield return _ownWatchdog.WhyNotStopped is { } why ? StillArmedFinding.Of(why) : DisarmedFinding.Of();
             else if (_ownWatchdog.Problem != "") yield return WatchdogUnusableFinding.Of(_ownWatchdog.Problem);
