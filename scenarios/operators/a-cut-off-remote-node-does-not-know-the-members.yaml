@@ -9,6 +9,7 @@ limit: 30s
 cluster:
   nodes: {n1: {}, n2: {}, x1: {remote: true}}
   timing: {consensus: 20s}
+  properties: {fencing-enabled: false}
 
 steps:
   - {at: 5s, partition: [[n1], [n2], [x1]]}
