@@ -1,14 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# Cause: the daemon of n2 returns and joins, although its poison pill has been written. The dry run takes n2 for a
-# member that stays, and its watchdog resets it a moment later.
-# Remedy: none is needed. The fencing was due.
 ocf: 1
-name: a-dry-run-counts-on-a-node-that-is-about-to-be-reset
-summary: A killed daemon returns before its poison pill resets the node. A dry run in between says that Ocf goes on running there.
+name: a-cluster-is-not-calm-while-a-pill-is-pending
+summary: A killed daemon returns before its poison pill resets the node. The reset is no effect of a command in between, so its dry run need not predict it.
 tags: [true-dry-run, fencing]
 seeds: 1..50
 limit: 2m
-outcome: fail
 
 cluster:
   nodes: [n1, n2]

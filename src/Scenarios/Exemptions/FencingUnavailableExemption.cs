@@ -14,7 +14,7 @@ internal static class FencingUnavailableExemption
         "fencing-unavailable",
         "A node must first be fenced or unfenced, and cannot be. Its device is missing, is only kdump, or fails the "
         + "requests of a member; or a heuristic forbids every member to fence. For L3 and L7, any unfenced node "
-        + "is an excuse.")
+        + "is an excuse, and for L3 also a lost node that the cluster does not fence in maintenance mode.")
     { AwaitsOperator = true };
 
     /// <summary>Returns whether a node that must first be fenced or unfenced has no device, or a failing one.</summary>
@@ -35,11 +35,19 @@ internal static class FencingUnavailableExemption
     /// <summary>
     /// Excuses, for invariant L3 (operators-answered), a vacant election that waits for a lost node to be fenced.
     /// </summary>
-    public static bool ExcusesVacancy(IExactTruth truth, NodeSet members)
+    public static bool ExcusesVacancy(IExactTruth truth, NodeId clientNode, NodeSet members)
     {
         if (!truth.Cluster.Properties.FencingEnabled) return false;
-        var unfenced = (truth.Cluster.MemberNodes - members).Where(node => !IsFenced(truth, node));
+        var lost = truth.Cluster.MemberNodes - members;
+        var unfenced = lost.Where(node => !IsFenced(truth, node));
+        // In maintenance mode no node is fenced, so the members cannot learn that a lost node has no power
+        // (scenario in-maintenance-mode-an-election-waits-for-a-lost-holder). A plain watchdog needs no request.
+        if (truth is IServiceTruth { IsClusterInMaintenance: true } simulator)
+            unfenced |= (lost - simulator.KnownOffOn(clientNode)).Where(NeedsFenceRequest);
         return !unfenced.IsEmpty && truth.Exempts(Definition);
+
+        bool NeedsFenceRequest(NodeId node) => truth.Cluster.Fencing.Any(
+            device => device.Targets.Contains(node) && device is not { IsWatchdog: true, IsPoisonPill: false });
     }
 
     /// <summary>

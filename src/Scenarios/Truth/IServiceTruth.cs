@@ -63,6 +63,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>Returns since when, without a break, a coordinator has wanted the node fenced, or null.</summary>
     long? FencingDecidedAt(NodeId target);
 
+    /// <summary>Returns whether a poison pill has been written for the node, and has not reset it yet.</summary>
+    bool HasPendingPill(NodeId node);
+
     /// <summary>Returns the nodes that this node believes to be off.</summary>
     NodeSet KnownOffOn(NodeId node);
 

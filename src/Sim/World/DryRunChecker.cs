@@ -194,7 +194,8 @@ internal sealed class DryRunChecker(World world) : IChecker
     private bool IsHealthy(SimNode node) =>
         node is { IsHealthy: true, IsImpaired: false, Agents.IsRunningNonMonitorAction: false }
         && world.Truth.Machines[node.Id.Index] is { IsDiskHealthy: true, LinksHealthySince: not null }
-        && world.Truth.Beliefs.IsQuorate(node.Id) && world.FenceDevices.HasStorage(node.Id);
+        && world.Truth.Beliefs.IsQuorate(node.Id) && world.FenceDevices.HasStorage(node.Id)
+        && !world.FenceDevices.HasPendingPill(node);
 
     /// <summary>
     /// Whether the coordinator knows the node's actual state: no agent is broken there, and no failure awaits a

@@ -44,6 +44,14 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         GetOrAddSlot(session, faultKind).RegisteredIncarnation;
 
     /// <summary>
+    /// Returns whether the shared disk holds a pill that the node has yet to obey: one for an incarnation that has read
+    /// the disk since the machine last booted.
+    /// </summary>
+    public bool HasPendingPill(SimNode node) =>
+        _slots.GetValueOrDefault((null, node.Id)) is { FirstReader: { } firstReader } slot
+        && firstReader.Boot == node.BootCount && slot.PillIncarnation >= firstReader.Incarnation;
+
+    /// <summary>
     /// Serves a read of a node's slot (<c>PowerAction.ReadSentence</c>) or a write of a pill
     /// (<c>PowerAction.Condemn</c>).
     /// <para>
@@ -72,6 +80,8 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
         if (call.Action == PowerAction.ReadSentence)
         {
             Readers += session.Requester.Id;
+            if (slot.FirstReader?.Boot != session.Requester.BootCount)
+                slot.FirstReader = (session.Requester.BootCount, session.Requester.Incarnation);
             var wantsToRegister = call.Life > 0;
             if (wantsToRegister && faultKind is not (DeviceFaultKind.Error or DeviceFaultKind.Hang))
                 slot.RegisteredIncarnation = call.Life;
@@ -154,5 +164,11 @@ internal sealed class PoisonPillDisk(World world, int device, RandomSource rando
 
         /// <summary>The highest incarnation that has been told to reset itself; zero for none.</summary>
         public ulong PillIncarnation { get; set; }
+
+        /// <summary>
+        /// The last boot in which the node has read this slot, and the first incarnation that did so in that boot.
+        /// Only the checkers use it: a real disk does not store it.
+        /// </summary>
+        public (int Boot, ulong Incarnation)? FirstReader { get; set; }
     }
 }

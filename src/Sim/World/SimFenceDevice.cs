@@ -71,6 +71,9 @@ internal sealed class SimFenceDevice : IWorldPart
     /// <summary>For a poison pill: the nodes that have ever tried to read its disk.</summary>
     public NodeSet Readers => _pillDisk.Readers;
 
+    /// <inheritdoc cref="PoisonPillDisk.HasPendingPill"/>
+    public bool HasPendingPill(SimNode node) => _pillDisk.HasPendingPill(node);
+
     public bool IsBusy => _queue.Count > 0;
 
     /// <summary>The scenario's timing and failure rate for this device; null if it gives none.</summary>

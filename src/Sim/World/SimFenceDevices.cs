@@ -69,6 +69,9 @@ internal sealed class SimFenceDevices
         return true;
     }
 
+    /// <summary>Whether some device holds a poison pill that the node has yet to obey.</summary>
+    public bool HasPendingPill(SimNode node) => _devices.Any(device => device.HasPendingPill(node));
+
     public void OnRequesterLostPower(NodeId node)
     {
         foreach (var device in _devices) device.OnRequesterLostPower(node);

@@ -77,6 +77,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone)
     /// <summary>Returns the nodes that a fault has kept from registering on this poison pill device.</summary>
     public NodeSet UnregisteredOn(int device) => world.FenceDevices[device].Unregistered;
 
+    public bool HasPendingPill(NodeId node) => world.FenceDevices.HasPendingPill(world.Nodes[node.Index]);
+
     public bool AreSwitchesHealthy
     {
         get

@@ -47,7 +47,7 @@ internal sealed class VacantEntryChecker(IExactTruth truth)
     private bool IsExcused(NodeId node) => NoDeciderExemption.ExcusesVacancy(truth, node)
         || (truth.ViewOf(node) is { Nodes: var members }
             && (ClientOfDegradedNodeExemption.ExcusesVacancy(truth, members)
-                || FencingUnavailableExemption.ExcusesVacancy(truth, members)));
+                || FencingUnavailableExemption.ExcusesVacancy(truth, node, members)));
 
     private bool IsWaitingForVacantEntry(NodeId node, string key)
     {

@@ -70,7 +70,7 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
             // Consult the exemptions only after the bound has passed, because the run counts each exemption that it
             // grants. Once an exemption ends, the cluster gets the whole bound again
             // (scenario a-dead-board-delays-recovery-until-the-power-returns).
-            if (!IsRecoveryRequired(service, Union(partitions))) _excusedAt[service.Id] = truth.Now;
+            if (!IsRecoveryRequired(service, FindWinners(partitions))) _excusedAt[service.Id] = truth.Now;
             var wasExcusedRecently = truth.Now - _excusedAt.GetValueOrDefault(service.Id) <= bound.Ticks;
             if (wasExcusedRecently) continue;
             _hasReportedViolation = true;
@@ -88,8 +88,9 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
         _faults.Update();
         var partitions = _faults.FindSurvivors();
         if (_hasReportedViolation || partitions.Count == 0) return null;
-        return FindOutages().Where(
-            each => IsAllowedToRun(each.Service, partitions) && IsRecoveryRequired(each.Service, Union(partitions)))
+        var winners = FindWinners(partitions);
+        return FindOutages()
+            .Where(each => IsAllowedToRun(each.Service, partitions) && IsRecoveryRequired(each.Service, winners))
             .Select(each => $"{each.Service.Id} serves no client").FirstOrDefault();
     }
 
@@ -97,6 +98,17 @@ internal sealed class ServedDuringFaultsChecker(IServiceTruth truth) : IPeriodic
 
     private static NodeSet Union(IReadOnlyList<NodeSet> partitions) =>
         partitions.Aggregate((all, partition) => all | partition);
+
+    /// <summary>
+    /// Returns the nodes that must recover the services: the partition that has quorum, or all that may get it as long
+    /// as none has won. The loser does not count, because constraints may need more nodes than the winner has
+    /// (scenario <c>only-the-winner-of-a-split-can-run-a-resource</c>).
+    /// </summary>
+    private NodeSet FindWinners(IReadOnlyList<NodeSet> partitions)
+    {
+        var quorate = partitions.Where(partition => partition.Where(truth.Quorate) == partition).ToList();
+        return quorate is [var winner] ? winner : Union(partitions);
+    }
 
     private IEnumerable<(ClientService Service, long Since)> FindOutages() =>
         from service in truth.Availability.Services
